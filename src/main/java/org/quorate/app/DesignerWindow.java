@@ -37,7 +37,7 @@ public final class DesignerWindow {
         work = parts.work();
         files = new WindowFiles(parts);
         WindowPages pages = parts.pages();
-        StackPane layers = new StackPane(parts.area().frame(), parts.notices().notes());
+        StackPane layers = new StackPane(parts.area().frame());
         new CommandBindings(parts, files).bind(new Finder(work.session(), work.actions(), parts.area()::go, parts.area()::addToSelection, layers), layers);
         stage.setScene(WindowScene.of(parts, files, layers));
         stage.setOnCloseRequest(this::closeRequested);

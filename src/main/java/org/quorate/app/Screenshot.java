@@ -26,7 +26,6 @@ import org.quorate.app.files.recovery.RecoveryFolder;
 import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.task.Threads;
-import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.welcome.Portraits;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
@@ -115,20 +114,8 @@ public final class Screenshot {
             stage.setWidth(Integer.parseInt(size[0]));
             stage.setHeight(Integer.parseInt(size[1]));
             List<Runnable> steps = new ArrayList<>();
-            CanvasModel canvas = window.parts().area().canvas().model();
-            double[] fitted = new double[1];
-            steps.add(() -> {
-                canvas.fit();
-                fitted[0] = canvas.viewport().zoom();
-            });
             steps.add(() -> args.stream().skip(4).findFirst().ifPresent(window::select));
             args.stream().skip(5).forEach(step -> steps.add(() -> new ShownStep(window, stage.getScene(), args.get(4)).take(step)));
-            // panels and legends have taken room; a step that zooms has chosen its own view
-            steps.add(() -> {
-                if (canvas.viewport().zoom() == fitted[0]) {
-                    canvas.fit();
-                }
-            });
             steps.add(() -> Painted.then(stage.getScene(), () -> {
                 take(stage, Path.of(args.getFirst()));
                 stage.hide();

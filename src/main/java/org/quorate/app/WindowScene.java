@@ -2,7 +2,6 @@ package org.quorate.app;
 
 import java.util.List;
 import javafx.beans.property.ReadOnlyBooleanProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
@@ -45,9 +44,7 @@ final class WindowScene {
         Actions actions = parts.work().actions();
         OperatingSystem system = OperatingSystem.current();
         StatusBar statusBar = statusBar(parts);
-        // A comparison has its buttons at the lower right.
         Mode compare = parts.modes().compare();
-        compare.listen(() -> StackPane.setAlignment(parts.notices().notes(), compare.isOn() ? Pos.BOTTOM_LEFT : Pos.BOTTOM_RIGHT));
         BorderPane root = new BorderPane(layers);
         PresentLayers top = new PresentLayers(parts.stage(), root);
         Presentation presentation = parts.modes().presentation();

@@ -74,6 +74,7 @@ final class WorkArea {
                 this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
                 canvas.model()::highlight, (edit, remarks) -> preview.accept(edit, remarks), () -> askForGoalData(goals)));
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
+        frame.showNotes(notices.notes(), views.shownProperty());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
         Map<DesignView, Boolean> folded = new HashMap<>();
         Map<DesignView, Boolean> foldedRight = new HashMap<>();

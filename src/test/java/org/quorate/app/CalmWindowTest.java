@@ -38,17 +38,41 @@ class CalmWindowTest {
     }
 
     @Test
-    void panelsAndLegendsLeaveTheDrawingAlone(TestWindow window) throws Exception {
+    void panelsAndLegendsKeepTheDrawingInViewAndLeaveAZoomedOneAlone(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         List<Double> opened = view(window);
-        for (Command command : List.of(Command.OVERLAY_POWER, Command.PANEL_STACK, Command.PANEL_INSPECTOR, Command.OVERLAY_NONE)) {
+        CanvasModel model = canvas(window).model();
+        double width = canvas(window).getWidth();
+        List<Command> commands = List.of(Command.OVERLAY_FENCING, Command.PANEL_STACK, Command.PANEL_INSPECTOR, Command.OVERLAY_NONE);
+        for (Command command : commands) {
             window.run(command);
-            assertThat(view(window)).as(command.id()).isEqualTo(opened);
+            Frames.pass();
+            assertThat(model.shows(model.shown().bounds())).as(command.id()).isTrue();
+            assertThat(canvas(window).getWidth()).as("the tabs share one width").isEqualTo(width);
+        }
+        assertThat(view(window)).isEqualTo(opened);
+
+        window.run(Command.ZOOM_IN);
+        List<Double> zoomed = view(window);
+        for (Command command : commands) {
+            window.run(command);
+            assertThat(view(window)).as(command.id()).isEqualTo(zoomed);
         }
     }
 
     @Test
-    void whatIfKeepsTheZoomAndTheWholeDesignInView(TestWindow window) throws Exception {
+    void aNoteAppearsBelowTheDrawingAndMovesNothing(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        List<Double> opened = view(window);
+        window.select(ElementId.of("node1"));
+        window.run(Command.DELETE);
+        assertThat(view(window).getFirst()).isEqualTo(opened.getFirst());
+        assertThat(window.lookup(".note").query().localToScene(0, 0).getY())
+                .isGreaterThanOrEqualTo(canvas(window).localToScene(0, canvas(window).getHeight()).getY());
+    }
+
+    @Test
+    void whatIfKeepsTheWholeDesignInView(TestWindow window) throws Exception {
         Designs tall = Designs.cluster().hosts(3).fenceEach().resource("ip").location("ip", "node1", "200").location("ip", "node2", "100");
         window.open(tall.design().withDiagram(new Diagram(Map.of(Designs.id("host3"), Spot.at(0, 1200)))));
         double zoom = view(window).getFirst();
@@ -56,11 +80,12 @@ class CalmWindowTest {
 
         window.fail("node1");
         window.run(Command.WHAT_IF_END);
-        assertThat(view(window).getFirst()).isEqualTo(zoom);
+        Frames.pass();
         assertThat(model.seen().boxes()).allMatch(box -> model.shows(box.bounds()));
-        assertThat(model.seen().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host2")));
+        assertThat(model.shown().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host2")));
         window.run(Command.WHAT_IF_MODE);
-        assertThat(model.seen().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host1")));
+        assertThat(view(window).getFirst()).isEqualTo(zoom);
+        assertThat(model.shown().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host1")));
     }
 
     @Test

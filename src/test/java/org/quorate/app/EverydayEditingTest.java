@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.Designs;
 import org.quorate.app.action.Command;
 import org.quorate.app.view.canvas.CanvasView;
-import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.control.AgentList;
 import org.quorate.layout.Rect;
 import org.quorate.model.ColocationConstraint;
@@ -138,12 +137,9 @@ class EverydayEditingTest {
         run(Command.INSERT_CLUSTER_NODE);
         window.addService("placeholder");
         window.settle();
-        Viewport view = canvas.model().viewport();
-        Rect all = canvas.model().picture().arrangement().bounds();
-        Frames.after(() -> canvas.model().look(new Viewport(1, all.x() - 20, all.bottom() - view.height(), view.width(), view.height())));
         Frames.pass();
-        assertThat(window.lookup("#canvas-unfenced").query().getBoundsInParent().getMaxY())
-                .isLessThan(canvas.model().viewport().screen(all).y());
+        assertThat(window.lookup("#canvas-unfenced").query().localToScene(0, 0).getY())
+                .isGreaterThanOrEqualTo(canvas.localToScene(0, canvas.getHeight()).getY());
     }
 
     @Test

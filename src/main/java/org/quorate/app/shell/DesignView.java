@@ -27,6 +27,11 @@ public interface DesignView {
 
     Region node();
 
+    /// Returns the bar below a diagram.
+    default Optional<ViewFoot> foot() {
+        return Optional.empty();
+    }
+
     /// Binds the view's commands, or replaces their handlers while the view is shown.
     void bind(Actions actions);
 

@@ -10,20 +10,17 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.widget.control.Buttons;
 
-/// What the window says without asking: bars under the toolbar that stay until they are answered, and notes at the lower
-/// right that go by themselves. Notes are no `Notifications` of ControlsFX: those are windows of their own, two of one moment lie over each
+/// What the window says without asking: bars under the toolbar that stay until they are answered, and notes below the
+/// view that go by themselves. Notes are no `Notifications` of ControlsFX: those are windows of their own, two of one moment lie over each
 /// other, and they cover the status bar.
 public final class Notices {
 
     private static final Duration SHOWN = Duration.seconds(5);
-    /// a longer text gets more lines
-    private static final double WIDEST = 560;
 
     private final VBox bars = new VBox();
     private final VBox notes = new VBox();
@@ -31,8 +28,6 @@ public final class Notices {
     public Notices() {
         notes.getStyleClass().add("notes");
         notes.setPickOnBounds(false);
-        notes.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        StackPane.setAlignment(notes, javafx.geometry.Pos.BOTTOM_RIGHT);
     }
 
     /// Stands under the toolbar.
@@ -40,7 +35,7 @@ public final class Notices {
         return bars;
     }
 
-    /// Stands over the regions.
+    /// Stands below the view.
     public Region notes() {
         return notes;
     }
@@ -74,7 +69,7 @@ public final class Notices {
         notes.getChildren().removeIf(note -> id.equals(note.getId()));
     }
 
-    /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it moves nothing.
+    /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it takes no room from a diagram.
     public void offer(String id, String text, Map<String, Runnable> answers) {
         close(id);
         HBox note = note(text, answers);
@@ -110,13 +105,18 @@ public final class Notices {
     private HBox note(String text, Map<String, Runnable> offers) {
         Label label = new Label(text);
         label.setWrapText(true);
-        label.setMaxWidth(WIDEST);
+        label.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(label, Priority.ALWAYS);
         HBox note = new HBox(label);
         note.getStyleClass().add("note");
         offers.forEach((verb, run) -> note.getChildren().add(Buttons.of(verb, () -> {
             notes.getChildren().remove(note);
             run.run();
         })));
+        for (Node button : note.getChildren().subList(1, note.getChildren().size())) {
+            button.getStyleClass().add("small");
+            ((Region) button).setMinWidth(Region.USE_PREF_SIZE);
+        }
         notes.getChildren().addFirst(note);
         return note;
     }

@@ -28,13 +28,6 @@ public interface Panel {
         return Optional.empty();
     }
 
-    /// The width that it asks for when it stands at the right.
-    ///
-    /// @param most what the canvas can spare
-    default double preferredWidth(double most) {
-        return most < 800 ? 300 : 328;
-    }
-
     /// Takes the keyboard focus.
     default void takeFocus() {
         content().requestFocus();

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.geometry.Side;
 import javafx.scene.Node;
@@ -15,6 +16,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -33,6 +35,8 @@ public final class WindowFrame extends BorderPane {
     private static final double NARROW_BELOW = 1400;
     private static final double SIDE = 212;
     private static final double NARROW_SIDE = 180;
+    private static final double RIGHT = 376;
+    private static final double NARROW_RIGHT = 328;
 
     private final SideBar side;
     private final TabDock lower;
@@ -60,7 +64,7 @@ public final class WindowFrame extends BorderPane {
         right = new TabDock(rightPanels, false);
         sideLine = new Divider(Side.LEFT, SIDE, NARROW_SIDE, 420, () -> side.setFolded(!side.foldedProperty().get()));
         lowerLine = new Divider(Side.BOTTOM, 216, 100, 600, () -> lower.setFolded(!lower.foldedProperty().get()));
-        rightLine = new Divider(Side.RIGHT, 328, 280, 900, () -> rightLine().set(widthFor(right.shownProperty().get())));
+        rightLine = new Divider(Side.RIGHT, RIGHT, 280, 900, this::widenRight);
         rightRail.getStyleClass().addAll("rail", "right-rail");
         rightPanels.forEach(panel -> rightRail.getChildren().add(Buttons.icon("rail-" + panel.id(), panel.icon(), panel.title(), () -> open(panel))));
         right.addButton(Buttons.icon("fold-right", "mdi2c-chevron-right", "Collapse the panels", () -> foldRight(true)));
@@ -78,12 +82,11 @@ public final class WindowFrame extends BorderPane {
         lowerLine.sizeProperty().subscribe(size -> sizeLower());
         lower.foldedProperty().subscribe(folded -> sizeLower());
         rightLine.sizeProperty().subscribe(width -> fix(right, width.doubleValue(), Side.RIGHT));
-        right.shownProperty().subscribe(panel -> rightLine.set(widthFor(panel)));
         // without what stands beside them all
         pages.widthProperty().subscribe((before, now) -> crossing(before, now, FOLD_SIDE_BELOW, side::setFolded));
         pages.widthProperty().subscribe((before, now) -> crossing(before, now, NARROW_BELOW, narrow -> {
             sideLine.set(narrow ? NARROW_SIDE : SIDE);
-            rightLine.set(widthFor(right.shownProperty().get()));
+            rightLine.set(narrow ? NARROW_RIGHT : RIGHT);
         }));
         heightProperty().subscribe((before, now) -> crossing(before, now, FOLD_LOWER_BELOW, lower::setFolded));
     }
@@ -184,14 +187,25 @@ public final class WindowFrame extends BorderPane {
         regions.setRight(new HBox(rightLine, right, rightRail));
     }
 
-    /// What it asks for; the canvas keeps its least width.
-    private double widthFor(Panel panel) {
-        double rest = pages.getWidth() - (side.foldedProperty().get() ? SideBar.RAIL : sideLine.sizeProperty().get()) - LEAST_CANVAS;
-        return panel.preferredWidth(pages.getWidth() > 0 ? rest : Double.MAX_VALUE);
+    /// Switches the panels at the right between their usual width and all that the canvas can spare.
+    private void widenRight() {
+        double usual = pages.getWidth() < NARROW_BELOW ? NARROW_RIGHT : RIGHT;
+        double spare = pages.getWidth() - side.getWidth() - LEAST_CANVAS;
+        rightLine.set(rightLine.sizeProperty().get() == usual ? Math.max(usual, spare) : usual);
     }
 
-    private Divider rightLine() {
-        return rightLine;
+    /// Keeps the notes in the bar below a diagram, or else at the foot of the frame.
+    public void showNotes(Region notes, ObservableValue<DesignView> view) {
+        VBox own = new VBox();
+        setBottom(own);
+        Runnable place = () -> {
+            boolean showsView = regionsShown.get() && middle.getCenter() == canvas;
+            Pane parent = view.getValue().foot().filter(_ -> showsView).map(ViewFoot::notes).orElse(own);
+            if (notes.getParent() != parent) {
+                parent.getChildren().add(notes);
+            }
+        };
+        List.of(view, regionsShown, middle.centerProperty()).forEach(state -> state.subscribe(_ -> place.run()));
     }
 
     /// Shows a page instead of the regions.

@@ -14,9 +14,9 @@ public record DiagramCommands(DiagramView<?> view, Actions actions) {
     /// @param arranging the layout commands that work in the view
     public void bind(Set<Command> arranging) {
         Lens lens = view.lens();
-        replace(Command.ZOOM_IN, Handler.always(() -> lens.look(lens.viewport().zoomedTo(lens.viewport().step(true)))));
-        replace(Command.ZOOM_OUT, Handler.always(() -> lens.look(lens.viewport().zoomedTo(lens.viewport().step(false)))));
-        replace(Command.ZOOM_100, Handler.always(() -> lens.look(lens.viewport().zoomedTo(1))));
+        replace(Command.ZOOM_IN, Handler.always(() -> lens.step(true)));
+        replace(Command.ZOOM_OUT, Handler.always(() -> lens.step(false)));
+        replace(Command.ZOOM_100, Handler.always(() -> lens.zoomTo(1)));
         replace(Command.FIT, Handler.always(lens::fit));
         replace(Command.FIT_SELECTION, Handler.when(() -> !view.model().selection().isEmpty(), view::fitSelection));
         replace(Command.LEGEND, Handler.toggle(view::hasLegend, () -> view.setLegend(!view.hasLegend())));

@@ -1,6 +1,7 @@
 package org.quorate.app.view;
 
 import org.quorate.app.view.canvas.Lens;
+import org.quorate.app.view.canvas.state.Framing;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.layout.Rect;
@@ -15,18 +16,19 @@ public final class DiagramLens implements Lens {
 
     private final Runnable changed;
     private final boolean centred;
-    private Viewport viewport = Viewport.of(1, 1);
+    private final Framing framing;
     private Rect content = new Rect(0, 0, 0, 0);
 
     /// @param centred whether a diagram that is smaller than the view is in its middle, instead of at the top left
     DiagramLens(Runnable changed, boolean centred) {
         this.centred = centred;
         this.changed = changed;
+        framing = new Framing(this::content, this::fitting, _ -> changed.run());
     }
 
     @Override
     public Viewport viewport() {
-        return viewport;
+        return framing.viewport();
     }
 
     /// Returns the diagram's area with its margin.
@@ -34,19 +36,22 @@ public final class DiagramLens implements Lens {
         return content;
     }
 
-    void update(Rect diagram, double width, double height) {
+    /// @param isHeld whether a drag is under way
+    void update(Rect diagram, double width, double height, boolean isHeld) {
+        Rect before = content;
         content = new Rect(diagram.x() - MARGIN, diagram.y() - (diagram.y() < 0 ? 4 : MARGIN), diagram.width() + 2 * MARGIN,
                 diagram.height() + 2 * MARGIN);
-        viewport = limited(viewport.resized(width, height));
+        if (!content.equals(before)) {
+            framing.replaced();
+        }
+        framing.hold(isHeld);
+        framing.update(width, height);
+        framing.move(limited(viewport()));
     }
 
     @Override
     public void look(Viewport next) {
-        Viewport limited = limited(next.zoom() < LEAST_ZOOM ? viewport.zoomedTo(LEAST_ZOOM) : next);
-        if (!limited.equals(viewport)) {
-            viewport = limited;
-            changed.run();
-        }
+        framing.look(limited(next.zoom() < LEAST_ZOOM ? viewport().zoomedTo(LEAST_ZOOM) : next));
     }
 
     private Viewport limited(Viewport wanted) {
@@ -61,12 +66,22 @@ public final class DiagramLens implements Lens {
 
     @Override
     public void fit() {
-        fit(content);
+        framing.fit();
+        changed.run();
+    }
+
+    @Override
+    public boolean isFitted() {
+        return framing.isFitted();
     }
 
     void fit(Rect area) {
+        framing.look(fitting(viewport(), area));
+    }
+
+    private Viewport fitting(Viewport viewport, Rect area) {
         double zoom = Math.clamp(Math.min(viewport.width() / area.width(), viewport.height() / area.height()),
                 LEAST_TEXT / LaidOut.SMALLEST_TEXT, 1);
-        look(new Viewport(zoom, area.x(), area.y(), viewport.width(), viewport.height()));
+        return limited(new Viewport(zoom, area.x(), area.y(), viewport.width(), viewport.height()));
     }
 }

@@ -80,6 +80,10 @@ public abstract class DiagramPointer<S> {
         return grabbed;
     }
 
+    boolean isPressed() {
+        return pressed != null;
+    }
+
     protected Viewport viewport() {
         return view.lens().viewport();
     }

@@ -14,8 +14,10 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.shell.DesignView;
+import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.Printing;
+import org.quorate.app.view.canvas.ZoomButtons;
 import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.paint.ListCanvas;
 import org.quorate.app.view.canvas.state.Probe;
@@ -32,14 +34,13 @@ import org.quorate.model.ElementId;
 /// A view that shows an automatically laid out diagram, with scroll bars and with its legend below.
 public abstract class DiagramView<D extends LaidOut> extends Region implements DesignView {
 
-    /// A lower view needs all its height for the diagram.
-    private static final double LEAST_HEIGHT_FOR_LEGEND = 300;
-
     private static final double BAR = 10;
 
     private final DiagramLens lens;
     private final ListCanvas canvas = new ListCanvas();
-    private final ListCanvas foot = new ListCanvas();
+    private final DiagramLegend explanation;
+    private final ZoomButtons zoom;
+    private final ViewFoot foot;
     private final ScrollBar across = new ScrollBar();
     private final ScrollBar down = new ScrollBar();
     private final StackPane hint = new StackPane();
@@ -50,14 +51,15 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     private List<Object> drawn = List.of();
     private List<Group> groups = List.of();
     private List<Object> explained = List.of();
-    private List<Group> legendGroups = List.of();
-    private double footHeight;
 
     /// @param centred whether a small diagram is in the middle, instead of at the top left
     @SuppressWarnings("this-escape") // Listeners reach the subclass only in later events of the JavaFX thread.
     protected DiagramView(String id, Themes themes, boolean centred) {
         lens = new DiagramLens(this::requestLayout, centred);
         colours = new Colours(themes.theme().palette());
+        explanation = new DiagramLegend(this::drawLegend, () -> colours);
+        zoom = new ZoomButtons(lens);
+        foot = new ViewFoot(explanation, zoom);
         down.setOrientation(Orientation.VERTICAL);
         for (ScrollBar bar : List.of(across, down)) {
             bar.setUnitIncrement(40);
@@ -67,9 +69,10 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         setFocusTraversable(true);
         setOpaqueInsets(Insets.EMPTY);
         hint.setPickOnBounds(false);
-        getChildren().addAll(canvas, foot, across, down, hint);
+        getChildren().addAll(canvas, across, down, hint);
         themes.themeProperty().subscribe(theme -> {
             colours = new Colours(theme.palette());
+            explanation.requestLayout();
             requestLayout();
         });
     }
@@ -84,7 +87,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         empty.setPickOnBounds(false);
         hint.getChildren().add(empty);
         node().parentProperty().subscribe(parent -> model().setActive(parent != null));
-        model().listen(this::requestLayout);
+        model().listen(this::changed);
     }
 
     public abstract DiagramModel<D> model();
@@ -116,6 +119,15 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
 
     void setLegend(boolean shown) {
         legend = shown;
+        changed();
+    }
+
+    private void changed() {
+        List<Object> wanted = List.of(model().diagram(), model().selection().ids(), legend);
+        if (!wanted.equals(explained)) {
+            explained = wanted;
+            explanation.refresh();
+        }
         requestLayout();
     }
 
@@ -141,9 +153,8 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         }
         double width = Math.max(1, getWidth());
         Optional<D> diagram = model().diagram();
-        paintLegend(diagram, width);
-        double height = Math.max(1, getHeight() - footHeight);
-        lens.update(diagram.map(LaidOut::bounds).orElse(new Rect(0, 0, 0, 0)), width, height);
+        double height = Math.max(1, getHeight());
+        lens.update(diagram.map(LaidOut::bounds).orElse(new Rect(0, 0, 0, 0)), width, height, pointer().isPressed());
         if (!fitted && diagram.isPresent() && width > 1) {
             fitted = true;
             lens.fit();
@@ -159,19 +170,12 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         canvas.paint(groups, pointer().feedback(), viewport, colours);
         placeBars(viewport);
         showEmpty(diagram);
-        foot.relocate(0, height);
+        zoom.update();
         hint.resizeRelocate(0, 0, width, height);
     }
 
-    private void paintLegend(Optional<D> diagram, double width) {
-        boolean showsLegend = legend && getHeight() >= LEAST_HEIGHT_FOR_LEGEND;
-        List<Object> wanted = List.of(diagram, model().selection().ids(), showsLegend, width);
-        if (!wanted.equals(explained)) {
-            explained = wanted;
-            legendGroups = diagram.filter(_ -> showsLegend).flatMap(each -> legend(each, width - 2 * DiagramLens.MARGIN)).stream().toList();
-            footHeight = legendGroups.stream().mapToDouble(each -> each.bounds().height()).sum();
-        }
-        foot.paint(legendGroups, List.of(), new Viewport(1, -DiagramLens.MARGIN, 0, width, footHeight), colours);
+    private Optional<Group> drawLegend(double width) {
+        return model().diagram().filter(_ -> legend).flatMap(diagram -> legend(diagram, width));
     }
 
     private void placeBars(Viewport viewport) {
@@ -205,6 +209,16 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     @Override
     public Region node() {
         return this;
+    }
+
+    @Override
+    public Optional<ViewFoot> foot() {
+        return Optional.of(foot);
+    }
+
+    /// Describes what is under the pointer in the bar below the diagram; an empty text removes the hint.
+    public void hint(String text) {
+        foot.hint(text);
     }
 
     /// Of objects that are far apart, the first one is shown.

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.BorderPane;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -14,7 +14,7 @@ import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.model.ElementId;
 
 /// Shows one view at a time. A view that is not shown leaves the scene, so it paints nothing.
-public final class Views extends StackPane {
+public final class Views extends BorderPane {
 
     private final List<DesignView> all;
     private final Selection selection;
@@ -27,7 +27,12 @@ public final class Views extends StackPane {
         this.selection = selection;
         shown = new ReadOnlyObjectWrapper<>(all.getFirst());
         all.forEach(view -> view.node().setMinSize(0, 0));
-        shown.subscribe(view -> getChildren().setAll(view.node()));
+        shown.subscribe(view -> {
+            // The bar is added last, so that its layout follows that of the diagram.
+            setBottom(null);
+            setCenter(view.node());
+            setBottom(view.foot().orElse(null));
+        });
     }
 
     public List<DesignView> all() {

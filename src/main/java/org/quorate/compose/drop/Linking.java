@@ -22,11 +22,13 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.OrderConstraint;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 
 /// Which links may be drawn from one element to another one, and what each states.
@@ -69,12 +71,28 @@ public final class Linking {
         if (from instanceof Site here && to instanceof Site there) {
             return sites(draft, here, there);
         }
+        if (from instanceof Switch && to instanceof Switch) {
+            return switches(draft, from, to);
+        }
         Optional<Resource> resource = draft.placedWith(from);
         if (resource.isPresent()) {
             return ofResource(draft, from, resource.get(), to, selection);
         }
         return new Wiring(draft, selection).of(from, to)
                 .orElseGet(() -> Verdict.refused("You cannot connect " + Words.a(draft, from) + " to " + Words.a(draft, to)));
+    }
+
+    /// Between two sites, the line can also be a site link.
+    private static Verdict switches(Draft draft, Element from, Element to) {
+        Verdict uplink = new Wiring(draft, List.of()).of(from, to).orElseThrow();
+        PlaceTree places = PlaceTree.of(draft.topology());
+        List<Site> sites = Stream.of(from, to).flatMap(device -> draft.topology().find(places.site(device), Site.class).stream()).distinct().toList();
+        if (sites.size() < 2) {
+            return uplink;
+        }
+        Offer link = sites(draft, sites.getFirst(), sites.getLast()).choices().getFirst();
+        String effect = "A site link connects " + sites.getFirst().name() + " and " + sites.getLast().name();
+        return new Verdict.Offers(Stream.concat(uplink.choices().stream(), Stream.of(new Offer(effect, link.edit(), link.shows()))).toList());
     }
 
     private static Verdict backwards(Draft draft, Element from, Primitive device) {

@@ -26,7 +26,6 @@ public enum Token implements Ink {
     ACCENT_INK(0xFFFFFF, 0x06121F, 0x000000),
     ACCENT_SOFT(0xDDF4FF, 0x12304F, 0x332B00),
     /// only for the selection in the Hardware view
-    SELECTION(0xC4188F, 0xFF66D9, 0xFF66FF),
     // levels of the canvas
     CANVAS(0xF3F5F8, 0x0B0F14, 0x000000),
     GRID(0xDCE2E8, 0x1B232C, 0x2A2A2A),

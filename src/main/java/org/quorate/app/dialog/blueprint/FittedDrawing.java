@@ -31,6 +31,6 @@ final class FittedDrawing extends Region {
     @Override
     protected void layoutChildren() {
         shown.filter(_ -> getWidth() > 0).ifPresent(list -> canvas.paint(list.groups(), List.of(),
-                Viewport.of(getWidth(), getHeight()).fitting(list.bounds(), 1, 0, 2), colours));
+                Viewport.of(getWidth(), getHeight()).fitting(list.bounds(), 1, 2), colours));
     }
 }

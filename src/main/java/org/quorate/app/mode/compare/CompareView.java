@@ -16,12 +16,15 @@ import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
+import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.view.canvas.Lens;
+import org.quorate.app.view.canvas.ZoomButtons;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
@@ -47,6 +50,7 @@ final class CompareView extends BorderPane implements Lens {
     private final ComparedCanvas one;
     private final ComparedCanvas other;
     private final HBox canvases;
+    private final ZoomButtons zoom = new ZoomButtons(this);
     private final Label same = Labels.wrapped("");
     private final VBox upper;
     private final SplitPane split;
@@ -93,7 +97,7 @@ final class CompareView extends BorderPane implements Lens {
         same.setManaged(false);
         same.setMaxWidth(Double.MAX_VALUE);
         same.getStyleClass().addAll("export-state", "complete");
-        upper = new VBox(same, canvases, legend());
+        upper = new VBox(same, canvases, new ViewFoot(legend(), zoom));
         upper.setMinHeight(0);
         split = new SplitPane(upper, script);
         split.setOrientation(Orientation.VERTICAL);
@@ -177,8 +181,8 @@ final class CompareView extends BorderPane implements Lens {
         return label;
     }
 
-    private static HBox legend() {
-        HBox legend = new HBox();
+    private static FlowPane legend() {
+        FlowPane legend = new FlowPane();
         legend.getStyleClass().add("compare-legend");
         for (Difference difference : List.of(Difference.ADDED, Difference.REMOVED, Difference.CHANGED, Difference.MOVED)) {
             Node sign = LineView.sign(difference);
@@ -270,6 +274,7 @@ final class CompareView extends BorderPane implements Lens {
                 other.follow(viewport);
             }
         }
+        zoom.update();
         requests.looked().run();
     }
 
@@ -286,6 +291,11 @@ final class CompareView extends BorderPane implements Lens {
     @Override
     public void fit() {
         one.fitNext();
+    }
+
+    @Override
+    public boolean isFitted() {
+        return one.isFitted();
     }
 
     void mark(Optional<ObjectChange> change) {

@@ -10,6 +10,7 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Region;
 import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.paint.DrawingPainter;
+import org.quorate.app.view.canvas.state.Framing;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.drawing.Drawing;
@@ -23,7 +24,6 @@ import org.quorate.model.ElementId;
 /// A drawing to look at: it scrolls and zooms like the canvas, and nothing in it can be moved.
 final class ComparedCanvas extends Region {
 
-    private static final double LARGEST = 1.5;
     private static final double CLICK = 4;
 
     private final Canvas canvas = new Canvas();
@@ -33,12 +33,11 @@ final class ComparedCanvas extends Region {
     private final DrawingPainter painter;
     private Optional<Drawing> drawing = Optional.empty();
     private Optional<ElementId> marked = Optional.empty();
-    private Viewport viewport = Viewport.of(1, 1);
+    private final Framing framing = new Framing(this::extent, (screen, area) -> screen.fitting(area, 1), this::moved);
     private View view = View.at(1);
     private Rect extent = new Rect(0, 0, 0, 0);
     private Colours colours;
-    private boolean fitted;
-    private boolean follows;
+    private boolean needsFit;
     private double x;
     private double y;
     private double dragged;
@@ -70,45 +69,50 @@ final class ComparedCanvas extends Region {
     /// @param whole the area that fitting shows
     void show(Drawing next, Rect whole) {
         extent = whole;
+        framing.edited();
         drawing = Optional.of(next);
         requestLayout();
     }
 
     /// Shows all of it as soon as it has a size.
     void fitNext() {
-        fitted = false;
+        needsFit = true;
         requestLayout();
     }
 
     /// Looks at the same part of the world as another one.
     void follow(Viewport other) {
-        fitted = true;
-        follows = true;
-        look(new Viewport(other.zoom(), other.left(), other.top(), viewport.width(), viewport.height()));
+        framing.look(new Viewport(other.zoom(), other.left(), other.top(), viewport().width(), viewport().height()));
     }
 
     Viewport viewport() {
-        return viewport;
+        return framing.viewport();
     }
 
-    private void look(Viewport next) {
-        viewport = next;
+    boolean isFitted() {
+        return framing.isFitted();
+    }
+
+    private Rect extent() {
+        return extent;
+    }
+
+    private void moved(Viewport next) {
         view = view.zoomed(next.zoom());
         requestLayout();
     }
 
     /// Looks at another part, and tells it.
     void tell(Viewport next) {
-        follows = false;
-        look(next);
+        framing.look(next);
         looked.accept(next);
     }
 
     /// Frames an element, and brings it into view.
     void mark(Optional<ElementId> element) {
         marked = element;
-        element.flatMap(this::boundsOf).filter(area -> !viewport.visible().contains(area)).filter(_ -> viewport.width() > 1)
-                .ifPresent(area -> tell(viewport.revealing(area)));
+        element.flatMap(this::boundsOf).filter(area -> !viewport().visible().contains(area)).filter(_ -> viewport().width() > 1)
+                .ifPresent(area -> tell(viewport().revealing(area)));
         requestLayout();
     }
 
@@ -118,10 +122,10 @@ final class ComparedCanvas extends Region {
 
     private void scrolled(ScrollEvent event) {
         if (event.isShortcutDown()) {
-            tell(viewport.zoomedTo(viewport.zoom() * Math.pow(1.0015, event.getDeltaY()), event.getX(), event.getY()));
+            tell(viewport().zoomedTo(viewport().zoom() * Math.pow(1.0015, event.getDeltaY()), event.getX(), event.getY()));
         } else {
             boolean across = event.isShiftDown() && event.getDeltaX() == 0;
-            tell(viewport.panned(across ? event.getDeltaY() : event.getDeltaX(), across ? 0 : event.getDeltaY()));
+            tell(viewport().panned(across ? event.getDeltaY() : event.getDeltaX(), across ? 0 : event.getDeltaY()));
         }
         event.consume();
     }
@@ -135,7 +139,7 @@ final class ComparedCanvas extends Region {
     private void dragged(MouseEvent event) {
         dragged += Math.abs(event.getX() - x) + Math.abs(event.getY() - y);
         if (dragged > CLICK) {
-            tell(viewport.panned(event.getX() - x, event.getY() - y));
+            tell(viewport().panned(event.getX() - x, event.getY() - y));
         }
         x = event.getX();
         y = event.getY();
@@ -144,8 +148,9 @@ final class ComparedCanvas extends Region {
     private void released(MouseEvent event) {
         if (dragged <= CLICK) {
             clicked.accept(
-                    drawing.map(shown -> shown.scene().seen(view).at(viewport.worldX(event.getX()), viewport.worldY(event.getY())).stream()
-                            .map(Placed::id).map(BoxId::element).flatMap(Optional::stream).toList()).orElse(List.of()));
+                    drawing.map(
+                            shown -> shown.scene().seen(view).at(viewport().worldX(event.getX()), viewport().worldY(event.getY())).stream()
+                                    .map(Placed::id).map(BoxId::element).flatMap(Optional::stream).toList()).orElse(List.of()));
         }
     }
 
@@ -166,23 +171,24 @@ final class ComparedCanvas extends Region {
         double height = Math.max(1, getHeight());
         canvas.setWidth(width);
         canvas.setHeight(height);
-        if (viewport.width() != width || viewport.height() != height) {
-            viewport = follows ? new Viewport(viewport.zoom(), viewport.left(), viewport.top(), width, height)
-                    : viewport.resized(width, height);
+        Viewport before = viewport();
+        framing.update(width, height);
+        if (isFitted() && !before.equals(viewport())) {
+            looked.accept(viewport());
         }
         drawing.ifPresent(shown -> paint(shown, width, height));
     }
 
     private void paint(Drawing shown, double width, double height) {
-        if (!fitted && width > 1 && height > 1) {
-            fitted = true;
-            viewport = viewport.fitting(extent, LARGEST);
-            view = View.at(viewport.zoom());
-            looked.accept(viewport);
+        if (needsFit && width > 1 && height > 1) {
+            needsFit = false;
+            framing.fit();
+            view = View.at(viewport().zoom());
+            looked.accept(viewport());
         }
         double scale = getScene() == null || getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX();
-        painter.paint(shown, viewport, view, LinkSet.NONE, colours, scale, true);
-        Optional<Rect> frame = marked.flatMap(this::boundsOf).map(viewport::screen).map(area -> area.grown(4));
+        painter.paint(shown, viewport(), view, LinkSet.NONE, colours, scale, true);
+        Optional<Rect> frame = marked.flatMap(this::boundsOf).map(viewport()::screen).map(area -> area.grown(4));
         mark.setVisible(frame.isPresent());
         frame.ifPresent(area -> mark.resizeRelocate(Math.rint(area.x()), Math.rint(area.y()), Math.rint(area.width()),
                 Math.rint(area.height())));

@@ -51,7 +51,7 @@ final class DiagramSurface extends Region {
     protected void layoutChildren() {
         List<Group> groups = shown.map(picture -> picture.fitted().groups()).orElse(List.of());
         List<Shape> marks = shown.stream().flatMap(picture -> picture.marked().stream())
-                .<Shape>map(bounds -> new Shape.Frame(bounds.grown(4), Token.SELECTION, 3, 6)).toList();
+                .<Shape>map(bounds -> new Shape.Frame(bounds.grown(4), Token.ACCENT, 3, 6)).toList();
         canvas.paint(groups, marks, Viewport.of(Math.max(1, getWidth()), Math.max(1, getHeight())), new Colours(themes.theme().palette()));
     }
 }

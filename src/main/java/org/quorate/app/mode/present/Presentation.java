@@ -30,7 +30,6 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Probe;
-import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.FittedPicture;
@@ -149,8 +148,7 @@ public final class Presentation {
         bar.prefHeightProperty().bind(layers.heightProperty().map(height -> Math.floor(height.doubleValue() * BAR_SHARE)));
         diagram.layoutBoundsProperty().subscribe(this::refreshSoon);
         diagram.setOnMouseClicked(this::clicked);
-        Viewport zoom = host.canvas().model().viewport();
-        restoreZoom = () -> host.canvas().model().look(zoom);
+        restoreZoom = host.canvas().model().rememberView();
         screen = new Screen(layers, diagram, bar, buttons, host.views().shown(), host.whatIf().isOn());
         // The stage sees a key before the scene, where the modes wait for the same ones.
         host.stage().addEventFilter(KeyEvent.KEY_PRESSED, pressed);

@@ -2,6 +2,7 @@ package org.quorate.app.mode.whatif;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.mode.whatif.events.EventMenu;
 import org.quorate.app.mode.whatif.play.Playthrough;
@@ -79,7 +80,17 @@ final class CanvasProbe implements Probe {
 
     @Override
     public void hover(Optional<BoxId> box, double x, double y) {
-        preview.show(box, box.flatMap(menu::clicked), x, y);
+        preview.show(box.flatMap(menu::clicked), x, y);
+    }
+
+    @Override
+    public void click(Part cable, boolean together) {
+        menu.clicked(cable).ifPresent(event -> playthrough.add(event, together));
+    }
+
+    @Override
+    public void hover(Part cable, double x, double y) {
+        preview.show(menu.clicked(cable), x, y);
     }
 
     @Override

@@ -11,19 +11,18 @@ import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.drawing.state.Standings;
 import org.quorate.layout.Arrangement;
-import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Says beside the pointer what a click would do, and shows it on the canvas. Computed in the background; what the pointer has left is dropped.
+/// Says below the canvas what a click would do, and shows it on the canvas. Computed in the background; what the pointer has left is dropped.
 final class HoverPreview {
 
     private final Playthrough playthrough;
     private final CanvasView canvas;
     private final Newest newest;
-    private Optional<BoxId> over = Optional.empty();
+    private Optional<Event> over = Optional.empty();
     private Optional<Preview> shown = Optional.empty();
 
     HoverPreview(Playthrough playthrough, CanvasView canvas, Tasks tasks) {
@@ -45,11 +44,11 @@ final class HoverPreview {
     /// there: between neighbours, which have much in common, nothing flickers.
     ///
     /// @param event what a click does; empty: nothing
-    void show(Optional<BoxId> element, Optional<Event> event, double x, double y) {
-        if (element.equals(over)) {
+    void show(Optional<Event> event, double x, double y) {
+        if (event.equals(over)) {
             return;
         }
-        over = element;
+        over = event;
         if (event.isEmpty()) {
             newest.forget();
             canvas.model().give(Feedback.NONE);
@@ -65,7 +64,7 @@ final class HoverPreview {
         tell(name + ": computing…", x, y);
         newest.run(() -> {
             WhatIf answering = engine.get();
-            return Preview.of(facts, past, answering.next(now.orElseGet(answering::running), List.of(event.get())), arrangement);
+            return Preview.of(facts, answering, past, answering.next(now.orElseGet(answering::running), List.of(event.get())), arrangement);
         }, preview -> {
             tell(name + ": " + preview.sentence(), x, y);
             draw(Optional.of(preview));

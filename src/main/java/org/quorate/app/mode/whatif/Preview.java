@@ -8,9 +8,10 @@ import org.quorate.drawing.state.Standings;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
 
@@ -23,31 +24,26 @@ import org.quorate.text.Count;
 record Preview(String sentence, Arrangement arrangement, Optional<Standings> standings) {
 
     /// @param past what came of the events before
-    static Preview of(Facts facts, List<Outcome> past, Outcome next, Arrangement arrangement) {
+    static Preview of(Facts facts, WhatIf whatIf, List<Outcome> past, Outcome next, Arrangement arrangement) {
         List<Outcome> all = new ArrayList<>(past);
         all.add(next);
         boolean returns = next.events().stream().allMatch(Event.Return.class::isInstance);
-        return new Preview(words(next), arrangement,
+        return new Preview(words(next, ServiceImpact.of(whatIf, next)), arrangement,
                 returns ? Optional.empty() : Optional.of(StandingsReading.at(arrangement, Snapshot.of(facts, all, next.ended().typical(), List::of))));
     }
 
-    private static String words(Outcome outcome) {
+    /// It ends with the same services as the verdict, which also tells a lost quorum.
+    private static String words(Outcome outcome, ServiceImpact impact) {
         int fenced = (int) outcome.fenced().stream().filter(FencingOutcome::possible).count();
         int stuck = outcome.fenced().size() - fenced;
-        long lost = outcome.lost().stream().filter(Fate::isListed).count();
-        List<String> parts = new ArrayList<>(List.of(outcome.isQuorate() ? "quorum kept" : "quorum lost"));
+        List<String> parts = new ArrayList<>(outcome.isQuorate() ? List.of("quorum kept") : List.of());
         if (fenced > 0) {
             parts.add(Count.of(fenced, "node") + " fenced");
         }
         if (stuck > 0) {
             parts.add(Count.of(stuck, "node") + " cannot be fenced");
         }
-        if (!outcome.unavailable().isEmpty()) {
-            parts.add(Count.of(outcome.unavailable().size(), "resource") + " unavailable");
-        }
-        if (lost > 0 || outcome.unavailable().isEmpty()) {
-            parts.add(lost == 0 ? "no resource stays stopped" : Count.of(lost, "resource stays", "resources stay") + " stopped");
-        }
+        parts.add(impact.endState());
         return String.join(", ", parts);
     }
 }

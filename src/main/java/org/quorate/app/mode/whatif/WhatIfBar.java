@@ -100,7 +100,7 @@ final class WhatIfBar extends HBox {
             sentence.getChildren().add(chip(each, each.equals(tried.getLast()) ? "?" : ""));
         });
         if (wide || tried.isEmpty()) {
-            Label hint = new Label(tried.isEmpty() ? "Click an object to simulate its failure. The design is not changed." : "Click another object to add its failure. Results are estimates.");
+            Label hint = new Label(tried.isEmpty() ? "Click an object or a cable to fail it." : "Results are estimates.");
             hint.getStyleClass().addAll("muted", "what-if-hint");
             sentence.getChildren().add(hint);
         }

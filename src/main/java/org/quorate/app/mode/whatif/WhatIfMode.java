@@ -45,15 +45,12 @@ import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
-import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.designfile.FailureText;
-import org.quorate.drawing.scene.ShownDevices;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
 import org.quorate.layout.BoxId;
-import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
@@ -320,23 +317,8 @@ public final class WhatIfMode implements Mode {
         listeners.forEach(Runnable::run);
     }
 
-    /// If the whole design is in view, the timeline leaves it room. The zoom stays.
     private void lend() {
-        CanvasModel model = canvas.model();
-        // What-if hides the fence devices that findings have brought out.
-        Rect design = ShownDevices.NONE.filter(model.picture().arrangement()).bounds();
-        boolean wasInView = views.shown() == canvas && model.shows(design);
-        timeline.giveWay(0);
         open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why, combinations));
-        if (wasInView) {
-            frame.applyCss();
-            frame.layout();
-            timeline.giveWay(model.missingHeight(design));
-            frame.layout();
-            if (!model.shows(design)) {
-                model.reveal(design);
-            }
-        }
     }
 
     /// Nothing edits the design meanwhile; undo and redo reach what was done in the mode, such as saving a scenario, and no further.

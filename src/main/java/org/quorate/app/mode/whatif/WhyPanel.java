@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.panel.explain.WhyQuestion;
 import org.quorate.app.panel.explain.WhySection;
@@ -20,6 +21,7 @@ import org.quorate.app.widget.control.WhenVisible;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Explains a resource at the current step of what-if, which hides the inspector. It has its own list of resources, because a click in a
@@ -32,6 +34,8 @@ final class WhyPanel implements Panel {
     private final Label moment = Labels.wrapped("", "muted");
     private final WhySection section;
     private final ScrollPane content = new ScrollPane();
+    /// The resource that the panel chose by itself. It follows the failure until the user chooses another one.
+    private Optional<String> suggested = Optional.empty();
 
     /// @param inspect shows a constraint in the inspector
     WhyPanel(DesignSession session, Selection selection, Playthrough playthrough, Tasks tasks, Consumer<ElementId> inspect) {
@@ -59,6 +63,7 @@ final class WhyPanel implements Panel {
             resources.getItems().setAll(names);
             resources.setValue(chosen.orElse(null));
         }
+        suggest(names);
         Optional<Snapshot> snapshot = playthrough.snapshot();
         boolean isDecided =
                 snapshot.filter(each -> each.isPlanned() || (each.past().isEmpty() && playthrough.startsDegraded())).isPresent();
@@ -71,6 +76,15 @@ final class WhyPanel implements Panel {
                 : "The cluster has not reacted yet. Step forward in the timeline.");
         section.show(Optional.ofNullable(resources.getValue()).filter(_ -> !isCovered)
                 .map(resource -> new WhyQuestion(resource, session.meaning(), outcome)));
+    }
+
+    private void suggest(List<String> names) {
+        Optional<String> chosen = Optional.ofNullable(resources.getValue());
+        if (chosen.isEmpty() || chosen.equals(suggested)) {
+            suggested = playthrough.summary().flatMap(ImpactSummary::affected).filter(names::contains)
+                    .or(() -> Services.of(session.facts()).names().stream().filter(names::contains).findFirst());
+            resources.setValue(suggested.orElse(null));
+        }
     }
 
     boolean isBusy() {

@@ -194,12 +194,6 @@ public final class InspectorPanel implements Panel {
         return resources;
     }
 
-    /// A wide window has room for a constraint on one line.
-    @Override
-    public double preferredWidth(double most) {
-        return most < 950 ? Panel.super.preferredWidth(most) : 376;
-    }
-
     /// Changes the type of the selected resources.
     public void changeType(ResourceType type) {
         scroll.setVvalue(0);

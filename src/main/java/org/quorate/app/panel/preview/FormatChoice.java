@@ -8,7 +8,6 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.settings.SettingsFile;
@@ -19,20 +18,18 @@ import org.quorate.app.widget.control.ChoiceWords;
 final class FormatChoice extends FlowPane {
 
     private static final String OTHERS = "Other formats";
-    private static final double LIST_WIDTH = 132;
+    private static final double LIST_WIDTH = 128;
 
     private final List<Format> formats;
     private final ObjectProperty<Format> chosen;
 
     /// Starts with the first format.
     FormatChoice(List<Format> formats) {
-        super(8, 6);
+        super(6, 6);
         this.formats = formats;
         chosen = new SimpleObjectProperty<>(formats.getFirst());
-        HBox buttons = new HBox();
-        buttons.getStyleClass().add("segments");
-        formats.stream().filter(Format::isMain).map(this::button).forEach(buttons.getChildren()::add);
-        getChildren().addAll(buttons, list());
+        formats.stream().filter(Format::isMain).map(this::button).forEach(getChildren()::add);
+        getChildren().add(list());
     }
 
     ObservableValue<Format> chosen() {
@@ -52,7 +49,7 @@ final class FormatChoice extends FlowPane {
     private ToggleButton button(Format format) {
         ToggleButton button = new ToggleButton(format.title());
         button.setId("export-" + format.id());
-        button.getStyleClass().setAll("segment");
+        button.getStyleClass().setAll("segment", "format-segment");
         chosen.subscribe(now -> button.setSelected(now.equals(format)));
         button.setOnAction(_ -> {
             chosen.set(format);

@@ -173,11 +173,6 @@ public final class PreviewPanel implements Panel {
     }
 
     @Override
-    public double preferredWidth(double most) {
-        return Math.min(600, most);
-    }
-
-    @Override
     public void takeFocus() {
         if (request.format().isDeployment()) {
             steps.requestFocus();
@@ -269,10 +264,9 @@ public final class PreviewPanel implements Panel {
         explanation.managedProperty().bind(explanation.visibleProperty());
         linked.disableProperty().bind(format.chosen().map(Format::isDeployment));
         List.of(copy, saveButton).forEach(button -> button.disableProperty().bind(choices.request().map(ExportRequest::lacksSelection)));
-        HBox.setHgrow(choices, Priority.ALWAYS);
-        HBox how = new HBox(choices, linked, copy, saveButton);
+        HBox how = new HBox(saveButton, copy, linked);
         how.getStyleClass().add("preview-line");
-        VBox head = new VBox(format, explanation, how);
+        VBox head = new VBox(format, explanation, choices, how);
         head.getStyleClass().add("preview-head");
         return head;
     }

@@ -21,8 +21,8 @@ final class StackDiagram extends Pane {
     static final double HEIGHT = 426;
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final double WIDEST = 166;
-    private static final double GAP = 50;
-    private static final double INSET = 9;
+    private static final double GAP = 22;
+    private static final double INSET = 5;
     private static final double BADGE = 18;
     private static final double DAEMONS = 166;
     private static final double SMALL = 25;

@@ -40,9 +40,7 @@ public final class StackPanel implements Panel {
 
     private static final PseudoClass POINTED = PseudoClass.getPseudoClass("pointed");
     private static final double WIDE = 700;
-    private static final double ALL = 850;
-    private static final double NARROW = 430;
-    private static final double INSETS = 46;
+    private static final double INSETS = 38;
     private static final double TASK = 390;
 
     private final DesignSession session;
@@ -104,12 +102,6 @@ public final class StackPanel implements Panel {
     @Override
     public Region content() {
         return scroll;
-    }
-
-    /// Without room for all kinds of nodes it has two.
-    @Override
-    public double preferredWidth(double most) {
-        return most < WIDE + INSETS ? Math.min(NARROW, most) : Math.min(ALL, most);
     }
 
     public boolean isBusy() {

@@ -52,9 +52,9 @@ final class CanvasCommands {
     }
 
     private void bindView(Actions actions) {
-        actions.bind(Command.ZOOM_IN, () -> zoom(view.lens().viewport().step(true)));
-        actions.bind(Command.ZOOM_OUT, () -> zoom(view.lens().viewport().step(false)));
-        actions.bind(Command.ZOOM_100, () -> zoom(1));
+        actions.bind(Command.ZOOM_IN, () -> view.lens().step(true));
+        actions.bind(Command.ZOOM_OUT, () -> view.lens().step(false));
+        actions.bind(Command.ZOOM_100, () -> view.lens().zoomTo(1));
         actions.bind(Command.FIT, () -> view.lens().fit());
         actions.bind(Command.FIT_SELECTION, Handler.when(this::isSelected, model::fitSelection));
         actions.bind(Command.GRID, Handler.toggle(model::hasGrid, () -> model.grid(!model.hasGrid())));
@@ -75,10 +75,6 @@ final class CanvasCommands {
         overlays.put(Command.OVERLAY_SERVICES, Overlay.SERVICES);
         overlays.put(Command.OVERLAY_FINDINGS, Overlay.FINDINGS);
         return overlays;
-    }
-
-    private void zoom(double wanted) {
-        view.lens().look(view.lens().viewport().zoomedTo(wanted));
     }
 
     private boolean isSelected() {

@@ -23,6 +23,7 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.DesignView;
+import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.gesture.Gesture;
 import org.quorate.app.view.canvas.gesture.PaletteGesture;
@@ -67,9 +68,7 @@ public final class CanvasView extends Region implements DesignView {
     private final Signs signs;
     private final Locks locks;
     private final EmptyCanvasHint beginning = new EmptyCanvasHint();
-    private final LegendCard legend;
-    private final Minimap minimap;
-    private final HoverHint hint;
+    private final CanvasFoot foot;
     private final AddNetworkButton addNetwork;
     private final DrawingPainter drawingPainter;
     private final OverlayPainter overlayPainter;
@@ -101,6 +100,11 @@ public final class CanvasView extends Region implements DesignView {
         public void fit() {
             model().fit();
         }
+
+        @Override
+        public boolean isFitted() {
+            return model().isFitted();
+        }
     };
 
     public CanvasView(DesignSession session, Selection selection, Themes themes, Tasks tasks) {
@@ -113,9 +117,7 @@ public final class CanvasView extends Region implements DesignView {
         lit = drawing;
         signs = new Signs(model);
         locks = new Locks(model);
-        legend = new LegendCard(model);
-        minimap = new Minimap(model);
-        hint = new HoverHint(model);
+        foot = new CanvasFoot(model, this, own);
         addNetwork = new AddNetworkButton(model, () -> insert(PaletteItem.NETWORK));
         choices = new Choices(this, session);
         rename = new InlineRename(this, model);
@@ -128,17 +130,21 @@ public final class CanvasView extends Region implements DesignView {
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(beginning, addNetwork, locks, signs, legend, minimap, hint, rename.field(), rename.reason());
+        getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
-        model.listen(() -> {
-            requestLayout();
-        });
+        model.listen(this::changed);
         focusVisibleProperty().addListener(_ -> requestLayout());
         themes.themeProperty().addListener((_, _, theme) -> {
             colours = colours(theme);
-            requestLayout();
+            changed();
         });
+        changed();
+    }
+
+    private void changed() {
+        foot.explain(colours, scale());
+        requestLayout();
     }
 
     private static Colours colours(Theme theme) {
@@ -330,15 +336,13 @@ public final class CanvasView extends Region implements DesignView {
         canvas.setHeight(height);
         signs.resizeRelocate(0, 0, width, height);
         beginning.update(model.isEmpty(), width, height);
+        model.hold(pointer.isBusy() || rename.field().isVisible());
         model.resize(width, height);
-        double foot = legend.update(colours, width, height, scale());
-        model.cover(foot);
         fitFirst();
         rename.place();
         addNetwork.update();
         paint();
-        minimap.update(drawing, colours, scale(), width, height, foot);
-        hint.update(drawing, pointer.at().flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst()));
+        foot.update(drawing, colours, scale(), pointer.at());
     }
 
     /// A design that has just been opened is shown whole.
@@ -423,6 +427,11 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public Region node() {
         return this;
+    }
+
+    @Override
+    public Optional<ViewFoot> foot() {
+        return Optional.of(foot.bar());
     }
 
     @Override

@@ -1,49 +1,47 @@
 package org.quorate.app.view.canvas;
 
-import java.util.List;
 import java.util.Optional;
-import javafx.scene.control.Label;
+import javafx.geometry.Point2D;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
+import org.quorate.app.view.canvas.state.ProbeTarget;
 import org.quorate.drawing.Drawing;
-import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.Statement;
 
-/// Shows the full name and the details that the zoom hides of the object under the pointer, in one line at the edge of the canvas.
-final class HoverHint extends Label {
+/// Describes what is under the pointer: a line, the details that the zoom hides of an object, or the result of a click in what-if.
+final class HoverHint {
 
-    private static final double MARGIN = 8;
-
-    private final CanvasModel model;
-
-    HoverHint(CanvasModel model) {
-        this.model = model;
-        setId("canvas-hover");
-        getStyleClass().add("canvas-sentence");
-        setManaged(false);
-        setVisible(false);
-        setMouseTransparent(true);
+    private HoverHint() {
     }
 
-    /// @param pointed the innermost box under the pointer
-    void update(Drawing drawing, Optional<Placed> pointed) {
-        boolean isIdle =
-                model.feedback() == Feedback.NONE && model.probe().isEmpty() && !model.isConnecting() && model.hovered().isPresent();
-        List<String> texts = pointed.filter(_ -> isIdle).map(placed -> drawing.hiddenTexts(placed, model.view())).orElse(List.of());
-        setVisible(!texts.isEmpty());
-        if (isVisible()) {
-            setText(String.join(" · ", texts));
-            place(model.viewport().screen(pointed.orElseThrow().bounds()));
+    /// Returns an empty text if there is nothing to say.
+    static String of(CanvasModel model, Drawing drawing, Optional<Point2D> pointer) {
+        Optional<Link> line = model.links().pointed();
+        if (model.probe().isPresent()) {
+            return model.feedback().target().map(Feedback.Target::sentence)
+                    .or(() -> line.map(each -> each.caption() + pointer.map(at -> refusal(model, each, at)).orElse(""))).orElse("");
         }
+        if (model.feedback() != Feedback.NONE) {
+            return "";
+        }
+        if (line.isPresent()) {
+            return line.get().caption() + advice(line.get());
+        }
+        return pointer.filter(_ -> !model.isConnecting() && model.hovered().isPresent())
+                .flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst())
+                .map(placed -> String.join(" · ", drawing.hiddenTexts(placed, model.view()))).orElse("");
     }
 
-    /// At the foot, unless the object or the notice about fencing is there.
-    private void place(Rect object) {
-        applyCss();
-        double width = Math.ceil(Math.min(prefWidth(-1), model.viewport().width() - 2 * MARGIN));
-        double height = Math.ceil(prefHeight(width));
-        double notice = model.picture().waitsForFencing() ? height + MARGIN : 0;
-        Rect foot = new Rect(MARGIN, model.viewport().height() - model.covered() - MARGIN - height - notice, width, height);
-        resizeRelocate(MARGIN, Math.floor(foot.overlaps(object) ? MARGIN + notice : foot.y()), width, height);
+    private static String refusal(CanvasModel model, Link line, Point2D at) {
+        return ProbeTarget.of(model, Optional.of(line), at.getX(), at.getY()).equals(ProbeTarget.NONE) ? ProbeTarget.refusal(line) : "";
+    }
+
+    private static String advice(Link line) {
+        if (!(line.states() instanceof Statement.Cable)) {
+            return "";
+        }
+        return line.kind() == LinkKind.OPEN_PORT ? ". Drag to a switch, or click the question mark" : ". Drag to another switch";
     }
 }

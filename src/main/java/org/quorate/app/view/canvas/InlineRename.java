@@ -137,5 +137,6 @@ final class InlineRename {
     private void end() {
         renamed = null;
         field.setVisible(false);
+        view.requestLayout();
     }
 }

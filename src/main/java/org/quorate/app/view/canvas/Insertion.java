@@ -192,7 +192,7 @@ final class Insertion {
         model.follow(offer.shows());
         // The user has not chosen the place, so a drawing that fits must not grow out of view.
         Rect all = model.picture().arrangement().bounds();
-        if (!model.shows(all) && model.viewport().fitting(all, 1, model.covered()).zoom() >= model.viewport().zoom()) {
+        if (!model.shows(all) && model.viewport().fitting(all, 1).zoom() >= model.viewport().zoom()) {
             model.reveal(all);
         }
         return done;

@@ -9,6 +9,18 @@ public interface Lens {
 
     void look(Viewport next);
 
-    /// Shows everything.
+    /// Shows everything, and keeps it in view until the user zooms or pans.
     void fit();
+
+    boolean isFitted();
+
+    /// Zooms around the middle.
+    default void zoomTo(double zoom) {
+        look(viewport().zoomedTo(zoom));
+    }
+
+    /// Zooms in or out by one step.
+    default void step(boolean larger) {
+        zoomTo(viewport().step(larger));
+    }
 }

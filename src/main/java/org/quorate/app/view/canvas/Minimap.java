@@ -16,15 +16,12 @@ import org.quorate.layout.Rect;
 /// A small picture of the whole, with a frame around what is in view, while not all of it is. Click to go there, or drag the frame.
 final class Minimap extends Pane {
 
-    private static final double WIDTH = 172;
-    private static final double HEIGHT = 100;
     private static final double EDGE = 3;
-    private static final double MARGIN = 12;
-    /// a narrower canvas has no room for it
-    private static final double LEAST_CANVAS = 900;
 
     private final CanvasModel model;
-    private final Canvas canvas = new Canvas(WIDTH - 2 * EDGE, HEIGHT - 2 * EDGE);
+    private final double width;
+    private final double height;
+    private final Canvas canvas;
     private final Region frame = new Region();
     private Viewport map = Viewport.of(1, 1);
     private double grabX;
@@ -32,9 +29,13 @@ final class Minimap extends Pane {
     private @Nullable Drawing drawn;
     private @Nullable Colours painted;
 
-    Minimap(CanvasModel model) {
+    Minimap(CanvasModel model, String id, double width, double height) {
         this.model = model;
-        setId("canvas-minimap");
+        this.width = width;
+        this.height = height;
+        canvas = new Canvas(width - 2 * EDGE, height - 2 * EDGE);
+        resize(width, height);
+        setId(id);
         getStyleClass().add("canvas-minimap");
         setAccessibleText("Minimap of the design");
         setManaged(false);
@@ -49,25 +50,23 @@ final class Minimap extends Pane {
         setOnMouseDragged(event -> go(event.getX() - grabX, event.getY() - grabY));
     }
 
-    /// @param foot how much of the canvas is covered below
-    void update(Drawing drawing, Colours colours, double scale, double width, double height, double foot) {
+    void update(Drawing drawing, Colours colours, double scale, boolean isWanted) {
         Rect all = drawing.scene().arrangement().bounds();
-        setVisible(model.hasMinimap() && width >= LEAST_CANVAS && all.width() > 0 && !model.viewport().visible().contains(all));
+        setVisible(model.hasMinimap() && isWanted && all.width() > 0 && !model.viewport().visible().contains(all));
         if (!isVisible()) {
             return;
         }
         if (drawn != drawing || painted != colours) {
             drawn = drawing;
             painted = colours;
-            map = Viewport.of(canvas.getWidth(), canvas.getHeight()).fitting(all, 1, 0, 0);
+            map = Viewport.of(canvas.getWidth(), canvas.getHeight()).fitting(all, 1, 0);
             paint(drawing, colours, scale);
         }
-        resizeRelocate(width - WIDTH - MARGIN, height - HEIGHT - MARGIN - foot, WIDTH, HEIGHT);
         Rect seen = map.screen(model.viewport().visible());
-        double left = Math.round(Math.clamp(seen.x() + EDGE, 0, WIDTH - 6));
-        double top = Math.round(Math.clamp(seen.y() + EDGE, 0, HEIGHT - 6));
-        frame.resizeRelocate(left, top, Math.round(Math.clamp(seen.right() + EDGE, left + 6, WIDTH)) - left,
-                Math.round(Math.clamp(seen.bottom() + EDGE, top + 6, HEIGHT)) - top);
+        double left = Math.round(Math.clamp(seen.x() + EDGE, 0, width - 6));
+        double top = Math.round(Math.clamp(seen.y() + EDGE, 0, height - 6));
+        frame.resizeRelocate(left, top, Math.round(Math.clamp(seen.right() + EDGE, left + 6, width)) - left,
+                Math.round(Math.clamp(seen.bottom() + EDGE, top + 6, height)) - top);
     }
 
     private void paint(Drawing drawing, Colours colours, double scale) {

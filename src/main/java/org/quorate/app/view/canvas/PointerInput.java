@@ -19,8 +19,9 @@ import org.quorate.app.view.canvas.gesture.Pointer;
 import org.quorate.app.view.canvas.gesture.Pointing;
 import org.quorate.app.view.canvas.gesture.ProbeGesture;
 import org.quorate.app.view.canvas.state.CanvasModel;
+import org.quorate.app.view.canvas.state.Probe;
+import org.quorate.app.view.canvas.state.ProbeTarget;
 import org.quorate.layout.BoxId;
-import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
 
 /// Turns what the mouse does into gestures: which one a press starts, and what goes on with it. A gesture ends when the design
@@ -135,16 +136,12 @@ final class PointerInput {
     }
 
     private Gesture primary(Pointer start) {
-        return model.probe().isPresent() ? new ProbeGesture(model, model.probe().get(), boxUnder(start.x(), start.y()), start)
+        return model.probe().isPresent() ? new ProbeGesture(model, model.probe().get(), ProbeTarget.at(model, start.x(), start.y()), start)
                 : Pointing.press(model, chooser, start);
     }
 
     private Optional<ElementId> under(double x, double y) {
-        return boxUnder(x, y).flatMap(BoxId::element);
-    }
-
-    private Optional<BoxId> boxUnder(double x, double y) {
-        return model.hit(x, y).stream().findFirst().map(Placed::id).filter(id -> id.element().isPresent());
+        return model.hit(x, y).stream().findFirst().flatMap(placed -> placed.id().element());
     }
 
     void dragTo(Gesture under, Pointer pointer) {
@@ -187,6 +184,8 @@ final class PointerInput {
         edge.leave();
         gesture = null;
         last = null;
+        // A fitted drawing has waited for the end of the gesture.
+        view.requestLayout();
     }
 
     private void hover(double x, double y) {
@@ -194,13 +193,21 @@ final class PointerInput {
         // for what a chip says
         view.requestLayout();
         if (model.probe().isPresent()) {
-            model.hover(under(x, y));
-            model.probe().get().hover(boxUnder(x, y), model.viewport().worldX(x), model.viewport().worldY(y));
-            view.setCursor(panning ? Cursor.OPEN_HAND : Cursor.CROSSHAIR);
+            hover(model.probe().get(), x, y);
             return;
         }
         boolean drawsLine = Pointing.hover(model, x, y);
         view.setCursor(panning ? Cursor.OPEN_HAND : drawsLine || model.isConnecting() ? Cursor.CROSSHAIR : Cursor.DEFAULT);
+    }
+
+    private void hover(Probe probe, double x, double y) {
+        model.links().point(x, y);
+        ProbeTarget target = ProbeTarget.of(model, model.links().pointed(), x, y);
+        model.hover(target.box().flatMap(BoxId::element));
+        double worldX = model.viewport().worldX(x);
+        double worldY = model.viewport().worldY(y);
+        target.cable().ifPresentOrElse(cable -> probe.hover(cable, worldX, worldY), () -> probe.hover(target.box(), worldX, worldY));
+        view.setCursor(panning ? Cursor.OPEN_HAND : target.equals(ProbeTarget.NONE) ? Cursor.DEFAULT : Cursor.CROSSHAIR);
     }
 
     private void clicked(MouseEvent event) {
@@ -235,7 +242,8 @@ final class PointerInput {
             return;
         }
         if (model.probe().isPresent()) {
-            boxUnder(event.getX(), event.getY()).ifPresent(box -> model.probe().get().menu(box, event.getScreenX(), event.getScreenY()));
+            ProbeTarget.at(model, event.getX(), event.getY()).owner()
+                    .ifPresent(box -> model.probe().get().menu(box, event.getScreenX(), event.getScreenY()));
             event.consume();
             return;
         }

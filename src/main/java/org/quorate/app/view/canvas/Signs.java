@@ -10,17 +10,12 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.analysis.Part;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.scene.Link;
-import org.quorate.drawing.scene.LinkKind;
-import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.shape.Group;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
-import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 
 /// Nodes over the canvas: the sentence beside the pointer, and for screen readers and
@@ -28,13 +23,11 @@ import org.quorate.model.ElementId;
 final class Signs extends Pane {
 
     private static final double BESIDE_POINTER = 18;
-    private static final double ABOVE_CARD = 10;
     private static final double WIDEST = 640;
     private static final int MOST = 50;
 
     private final CanvasModel model;
     private final Label sentence = new Label();
-    private final Label unfenced = new Label("No resource can start until you add a fence device. The diagram shows where resources will run then.");
     private final Map<ElementId, Region> marks = new LinkedHashMap<>();
 
     Signs(CanvasModel model) {
@@ -44,58 +37,23 @@ final class Signs extends Pane {
         sentence.getStyleClass().add("canvas-sentence");
         sentence.setManaged(false);
         sentence.setWrapText(true);
-        unfenced.setId("canvas-unfenced");
-        unfenced.getStyleClass().add("canvas-sentence");
-        unfenced.setManaged(false);
-        getChildren().addAll(unfenced, sentence);
+        getChildren().add(sentence);
     }
 
     /// @param chip that is pointed at
     void update(Drawing drawing, Optional<Group> chip) {
         updateMarks(drawing);
-        unfenced.setVisible(model.picture().waitsForFencing());
-        unfenced.autosize();
-        if (unfenced.isVisible()) {
-            placeUnfenced();
-        }
-        Optional<Feedback.Target> target = model.feedback().target();
+        Optional<Feedback.Target> target = model.feedback().target().filter(_ -> model.probe().isEmpty());
         sentence.setVisible(target.isPresent());
         target.ifPresent(this::say);
         if (target.isEmpty()) {
-            chip.ifPresentOrElse(this::say, () -> model.links().pointed().ifPresent(this::say));
+            chip.ifPresent(this::say);
         }
-    }
-
-    /// In a corner where it covers nothing; else at the foot, since names stand at the head of a drawing.
-    private void placeUnfenced() {
-        Rect all = model.viewport().screen(model.shown().bounds());
-        Rect foot = new Rect(8, getHeight() - unfenced.getHeight() - 4 - model.covered(), unfenced.getWidth(), unfenced.getHeight());
-        Rect head = new Rect(8, 4, foot.width(), foot.height());
-        unfenced.relocate(8, foot.overlaps(all) && !head.overlaps(all) ? head.y() : foot.y());
     }
 
     private void say(Group chip) {
         say(new Feedback.Target(Optional.empty(), true, chip.name(), chip.bounds().centerX(), chip.bounds().centerY()));
         sentence.setVisible(true);
-    }
-
-    /// What a link says, beside the pointer.
-    private void say(Link link) {
-        Point at = model.links().pointer();
-        say(new Feedback.Target(Optional.empty(), true, link.caption() + advice(link), at.x(), at.y()));
-        if (link.states() instanceof Statement.Cable(Part port)) {
-            // Above the card, so that its other ports stay visible.
-            model.seen().show(port.element()).map(card -> model.viewport().screenY(card.bounds().y()) - sentence.getHeight() - ABOVE_CARD)
-                    .filter(y -> y >= 0).ifPresent(sentence::setLayoutY);
-        }
-        sentence.setVisible(true);
-    }
-
-    private static String advice(Link link) {
-        if (!(link.states() instanceof Statement.Cable)) {
-            return "";
-        }
-        return link.kind() == LinkKind.OPEN_PORT ? ". Drag to a switch, or click the question mark" : ". Drag to another switch";
     }
 
     private void say(Feedback.Target target) {

@@ -29,17 +29,15 @@ final class ClusterPointer extends DiagramPointer<Spot> {
     private final ClusterModel model;
     private final ClusterEditing editing;
     private final Actions actions;
-    private final BoxHint hint;
     private Optional<Spot> member = Optional.empty();
 
-    ClusterPointer(ClusterView view, ClusterEditing editing, Actions actions, BoxHint hint) {
+    ClusterPointer(ClusterView view, ClusterEditing editing, Actions actions) {
         super(view);
         this.view = view;
         this.editing = editing;
         this.actions = actions;
         model = view.model();
-        this.hint = hint;
-        model.listen(() -> hint.setVisible(false));
+        model.listen(() -> view.hint(""));
     }
 
     private Optional<ClusterTarget> under(double x, double y) {
@@ -58,13 +56,13 @@ final class ClusterPointer extends DiagramPointer<Spot> {
         boolean control = target.filter(each -> each.box().map(NodeBox::isFold).orElse(model.probe().isEmpty())).isPresent();
         view.setCursor(control ? Cursor.HAND : model.probe().isPresent() ? Cursor.CROSSHAIR : Cursor.DEFAULT);
         target.flatMap(ClusterTarget::spot).ifPresentOrElse(
-                spot -> hint.show(model.diagram().orElseThrow().description(spot.box()), spot.bounds(), viewport()), this::left);
+                spot -> view.hint(String.join(" · ", model.diagram().orElseThrow().description(spot.box()))), this::left);
     }
 
     @Override
     protected void left() {
         member = Optional.empty();
-        hint.setVisible(false);
+        view.hint("");
     }
 
     @Override
@@ -75,7 +73,7 @@ final class ClusterPointer extends DiagramPointer<Spot> {
     @Override
     protected void draggedOver(double x, double y) {
         member = memberAt(x, y);
-        hint.setVisible(false);
+        view.hint("");
     }
 
     /// A selected box takes the rest of the selection along.

@@ -56,9 +56,7 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
         super("cluster-view", themes, true);
         model = new ClusterModel(session, selection, tasks);
         editing = new ClusterEditing(this, model);
-        BoxHint hint = new BoxHint();
-        getChildren().add(hint);
-        pointer = new ClusterPointer(this, editing, actions, hint);
+        pointer = new ClusterPointer(this, editing, actions);
         sizing = new SizingBar(session, tasks);
         pane.setTop(sizing);
         first.getStyleClass().add("accent");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.FixedDesigns;
+import org.quorate.analysis.Part;
 import org.quorate.app.Frames;
 import org.quorate.app.ScriptedDialogs;
 import org.quorate.app.Stages;
@@ -29,12 +30,17 @@ import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
+import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.Statement;
 import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.simulate.whatif.event.Event;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -101,7 +107,7 @@ class HoverPreviewTest {
     }
 
     private static String sentence(FxRobot robot) {
-        return robot.lookup("#canvas-sentence").queryAs(Label.class).getText();
+        return robot.lookup("#view-hint").queryAs(Label.class).getText();
     }
 
     /// What the drawing says of a node.
@@ -115,20 +121,46 @@ class HoverPreviewTest {
         assertThat(sentence(robot)).isEqualTo("rack-b fails: computing…");
         assertThat(drawn(robot)).isEqualTo("cluster node node2");
         answer();
-        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, 2 resources stay stopped");
+        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, backup-2 stays stopped");
         assertThat(drawn(robot)).startsWith("cluster node node2, predicted: fenced by watchdog");
         robot.moveTo(canvas.localToScreen(3, 3));
         Frames.pass();
         assertThat(drawn(robot)).isEqualTo("cluster node node2");
-        assertThat(robot.lookup("#canvas-sentence").query().isVisible()).isFalse();
+        assertThat(robot.lookup("#view-hint").query().isVisible()).isFalse();
         assertThat(playthrough.outcomes()).isEmpty();
+    }
+
+    @Test
+    void aSiteCountsItsServicesAndItsGroundFailsNothing(FxRobot robot) {
+        ElementId site = session.design().topology().named(Site.class, "hall-1").orElseThrow().id();
+        hover(robot, site);
+        answer();
+        assertThat(sentence(robot)).startsWith("hall-1 fails: ").contains("6 services");
+
+        Bounds place = canvas.localToScreen(canvas.boundsOf(site).orElseThrow());
+        robot.clickOn(place.getMaxX() - 8, place.getMaxY() - 4);
+        answer();
+        assertThat(sentence(robot)).isEmpty();
+        assertThat(playthrough.instants()).isEmpty();
+    }
+
+    @Test
+    void aClickOnACableFailsItAndAnotherRestoresIt(FxRobot robot) {
+        Link cable = canvas.model().links().drawn().stream().filter(link -> link.states().equals(new Statement.Cable(Part.port(node, 1))))
+                .findFirst().orElseThrow();
+        Viewport viewport = canvas.model().viewport();
+        robot.clickOn(canvas.localToScreen(viewport.screenX(cable.route().getFirst().x()), viewport.screenY(cable.route().getFirst().y())));
+        answer();
+        assertThat(playthrough.instants()).containsExactly(List.of(new Event.Fail(Part.port(node, 1))));
+        assertThat(menu.clicked(Part.port(node, 1))).contains(new Event.Return(Part.port(node, 1)));
     }
 
     @Test
     void thePictureOfBeforeStaysUntilTheNextIsThere(FxRobot robot) {
         hover(robot, rack);
         answer();
-        hover(robot, node);
+        // A robot would cross the ground of the rack, which has no preview.
+        Frames.after(() -> probe.hover(Optional.of(BoxId.of(node)), 0, 0));
         assertThat(sentence(robot)).isEqualTo("host node2 fails: computing…");
         assertThat(drawn(robot)).as("nothing flickers").startsWith("cluster node node2, predicted: fenced by watchdog");
         answer();
@@ -156,7 +188,7 @@ class HoverPreviewTest {
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ");
         Frames.after(() -> probe.hover(Optional.of(BoxId.of(rack)), 0, 0));
         answer();
-        assertThat(sentence(robot)).isEqualTo("rack-b returns: quorum kept, no resource stays stopped");
+        assertThat(sentence(robot)).isEqualTo("rack-b returns: quorum kept, no service stays stopped");
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ").doesNotContain("would be");
     }
 

@@ -84,4 +84,15 @@ class WhySectionTest {
         window.fire("#timeline-last");
         assertThat(texts("#why-at-step .score-node.strong")).containsExactly("node3");
     }
+
+    @Test
+    void whatIfOpensOnTheFirstAffectedService() throws TimeoutException {
+        open(Designs.cluster().hosts(3).fenceEach().resource("a").location("a", "node1", "100").resource("b").location("b", "node2",
+                "100"));
+        window.fail("node2");
+
+        window.fire("#tab-why");
+
+        assertThat(window.lookup("#why-resource").queryAs(ComboBox.class).getValue()).isEqualTo("b");
+    }
 }

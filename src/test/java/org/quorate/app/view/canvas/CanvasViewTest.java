@@ -68,7 +68,7 @@ class CanvasViewTest {
         Themes themes = new Themes(Theme.LIGHT);
         view = new CanvasView(session, selection, themes, new Tasks(Runnable::run, Platform::runLater));
         view.bind(actions);
-        Scene scene = new Scene(new BorderPane(view), 980, 760);
+        Scene scene = new Scene(new BorderPane(view, null, null, view.foot().orElseThrow(), null), 980, 760);
         themes.dress(scene);
         Stages.show(stage, scene);
         view.requestFocus();
@@ -154,11 +154,12 @@ class CanvasViewTest {
     void an_overlay_has_a_legend_that_closes_and_the_drawing_stays_above_it(FxRobot robot) {
         run(Command.FIT);
         run(Command.OVERLAY_FENCING);
-        Bounds legend = node(robot, "#canvas-legend").getBoundsInParent();
+        Bounds legend = node(robot, "#canvas-legend").localToScene(node(robot, "#canvas-legend").getLayoutBounds());
         assertThat(node(robot, "#canvas-legend").lookupAll("Canvas")).isNotEmpty()
                 .allMatch(sample -> ((javafx.scene.layout.HBox) sample.getParent()).getSpacing() >= 8);
         assertThat(node(robot, "#canvas-legend").isVisible()).isTrue();
-        assertThat(bounds(id(Site.class, "hall-1")).getMaxY()).isLessThanOrEqualTo(legend.getMinY());
+        assertThat(view.getHeight()).isLessThanOrEqualTo(legend.getMinY()).isGreaterThan(680);
+        assertThat(view.model().shows(view.model().shown().bounds())).as("with the fence devices").isTrue();
         robot.clickOn("#canvas-legend-close");
         Frames.pass();
         assertThat(node(robot, "#canvas-legend").isVisible()).isFalse();
@@ -199,6 +200,18 @@ class CanvasViewTest {
         robot.clickOn(on(id(Rack.class, "rack-a")));
         Frames.pass();
         assertThat(Window.getWindows()).noneMatch(PopupWindow.class::isInstance);
+    }
+
+    @Test
+    void buttonsZoomAndFit(FxRobot robot) {
+        robot.clickOn("#zoom-level").clickOn("#zoom-in");
+        Frames.pass();
+        assertThat(robot.lookup("#zoom-level").queryButton().getText()).isEqualTo("120 %");
+        assertThat(view.model().isFitted()).isFalse();
+        robot.clickOn("#zoom-fit");
+        Frames.pass();
+        assertThat(view.model().isFitted()).isTrue();
+        assertThat(view.model().shows(view.model().shown().bounds())).isTrue();
     }
 
     @Test
@@ -422,8 +435,11 @@ class CanvasViewTest {
         Node map = node(robot, "#canvas-minimap");
         assertThat(map.isVisible()).isTrue();
         Bounds bounds = map.localToScreen(map.getBoundsInLocal());
-        robot.clickOn(bounds.getMaxX() - 8, bounds.getCenterY());
+        assertThat(map.localToScene(0, 0).getY()).as("it covers nothing").isGreaterThanOrEqualTo(view.getHeight());
+        assertThat(node(robot, "#canvas-minimap-large").isVisible()).isFalse();
+        robot.clickOn(bounds.getMaxX() - 4, bounds.getCenterY());
         Frames.pass();
+        assertThat(node(robot, "#canvas-minimap-large").isVisible()).isTrue();
         assertThat(view.model().viewport().visible().centerX()).isGreaterThan(view.model().picture().arrangement().bounds().right() * 0.8);
         assertThat(selection.ids()).as("the canvas below hears nothing").isEmpty();
         run(Command.MINIMAP);
@@ -435,10 +451,10 @@ class CanvasViewTest {
         Frames.after(() -> view.model().look(view.model().viewport().zoomedTo(0.4)));
         ElementId node = id(Host.class, "node2");
         robot.moveTo(on(node));
-        Label hint = (Label) node(robot, "#canvas-hover");
+        Label hint = (Label) node(robot, "#view-hint");
         Frames.until(hint::isVisible);
         assertThat(hint.getText()).startsWith("node2").contains("GiB");
-        assertThat(hint.getBoundsInParent().intersects(view.boundsOf(node).orElseThrow())).isFalse();
+        assertThat(hint.localToScene(0, 0).getY()).isGreaterThanOrEqualTo(view.getHeight());
         Frames.after(() -> view.model().connect(true));
         Frames.until(() -> !hint.isVisible());
     }

@@ -28,7 +28,6 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
-import org.quorate.drawing.shape.Level;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -210,7 +209,7 @@ class HabitsTest {
     }
 
     @Test
-    void theLegendWithoutAnOverlayLeadsToEachZoom() {
+    void theLegendWithoutAnOverlayIsChosenSeparately() {
         CanvasView view = (CanvasView) canvas();
         // the window is that of all tests, and one of them may have left an overlay or a legend on
         window.run(Command.OVERLAY_NONE);
@@ -219,8 +218,7 @@ class HabitsTest {
         }
         window.run(Command.LEGEND);
         Frames.pass();
-        window.fire("#canvas-zoom-squares");
-        assertThat(view.model().view().level()).isEqualTo(Level.SQUARES);
+        assertThat(window.lookup("#canvas-legend").query().isVisible()).isTrue();
         window.run(Command.LEGEND);
         assertThat(view.model().hasLegend()).isFalse();
         window.run(Command.OVERLAY_POWER);

@@ -51,7 +51,7 @@ public final class ConsequencesPanel implements Panel {
                 event.consume();
             }
         });
-        rows.setPlaceholder(Labels.of("Click an object on the canvas to simulate its failure. The results appear here.", "empty-state", "muted"));
+        rows.setPlaceholder(Labels.of("Nothing has failed yet.", "empty-state", "muted"));
         VBox.setVgrow(rows, Priority.ALWAYS);
         Button keep = Buttons.of("Save as scenario", "mdi2c-content-save-outline", save);
         keep.setId("save-consequences");

@@ -71,12 +71,19 @@ public final class EventMenu {
     /// Returns the event for a click: it fails a working object or clone instance, crashes a managed VM, and restores a failed one.
     public Optional<Event> clicked(BoxId box) {
         Optional<ClusterCondition> now = condition.get();
-        Optional<Part> part = box.element().map(Part::of).filter(each -> session.facts().faultTree().number(each).isPresent());
         if (PlannedEvents.isInstance(box)) {
             return now.flatMap(state -> new PlannedEvents(session.facts(), playthrough.engine().words(), state).toggleInstance(box));
         }
-        Set<Part> failed = now.map(ClusterCondition::failed).orElse(Set.of());
-        return part.map(each -> failed.contains(each) ? new Event.Return(each) : PlannedEvents.usualFailure(session.facts(), each));
+        return box.element().map(Part::of).flatMap(this::clicked);
+    }
+
+    /// The same for an object or one of its cables.
+    public Optional<Event> clicked(Part part) {
+        if (session.facts().faultTree().number(part).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<Part> failed = condition.get().map(ClusterCondition::failed).orElse(Set.of());
+        return Optional.of(failed.contains(part) ? new Event.Return(part) : PlannedEvents.usualFailure(session.facts(), part));
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {

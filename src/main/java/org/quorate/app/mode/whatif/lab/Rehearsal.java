@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Part;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.mode.whatif.events.EventMenu;
 import org.quorate.app.shell.WindowFrame;
@@ -123,6 +124,11 @@ public final class Rehearsal implements Probe, LabRun.Listener {
     @Override
     public void click(BoxId box, boolean together) {
         condition().flatMap(_ -> menu.clicked(box)).ifPresent(this::add);
+    }
+
+    @Override
+    public void click(Part cable, boolean together) {
+        condition().flatMap(_ -> menu.clicked(cable)).ifPresent(this::add);
     }
 
     @Override

@@ -1,16 +1,19 @@
 package org.quorate.app.mode.whatif.play;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 
 /// The text of a [ServiceImpact], computed in the background together with its outcome.
 ///
 /// @param details the worst case, the goals and the lost redundancy, a sentence each
-public record ImpactSummary(String verdict, List<String> details, boolean isRecovered, boolean needsAttention) {
+/// @param affected the first service that stays down, or else the first that is interrupted
+public record ImpactSummary(String verdict, List<String> details, boolean isRecovered, boolean needsAttention, Optional<String> affected) {
 
     public ImpactSummary {
         details = List.copyOf(details);
@@ -23,7 +26,10 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
                 impact.neverRunning().stream(),
                 results.stream().map(StepGoals.Line::text), redundancy.stream()).flatMap(each -> each).toList();
+        Optional<String> affected = Stream.concat(impact.down().stream(), impact.services(ServiceResult.State.INTERRUPTED).stream())
+                .map(ServiceResult::name).findFirst();
         return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(),
-                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(StepGoals.Line::isMet));
+                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(StepGoals.Line::isMet),
+                affected);
     }
 }

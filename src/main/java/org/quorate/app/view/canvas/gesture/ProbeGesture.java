@@ -1,9 +1,8 @@
 package org.quorate.app.view.canvas.gesture;
 
-import java.util.Optional;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Probe;
-import org.quorate.layout.BoxId;
+import org.quorate.app.view.canvas.state.ProbeTarget;
 
 /// A click in a what-if, which fails something; a drag moves the view.
 public final class ProbeGesture implements Gesture {
@@ -11,12 +10,12 @@ public final class ProbeGesture implements Gesture {
     private static final double DRAG_PX = 4;
 
     private final Probe probe;
-    private final Optional<BoxId> under;
+    private final ProbeTarget under;
     private final Pointer start;
     private final PanGesture pan;
     private boolean dragged;
 
-    public ProbeGesture(CanvasModel model, Probe probe, Optional<BoxId> under, Pointer start) {
+    public ProbeGesture(CanvasModel model, Probe probe, ProbeTarget under, Pointer start) {
         this.probe = probe;
         this.under = under;
         this.start = start;
@@ -36,7 +35,8 @@ public final class ProbeGesture implements Gesture {
         if (dragged) {
             pan.finish(pointer);
         } else {
-            under.ifPresent(element -> probe.click(element, pointer.shift()));
+            under.box().ifPresent(box -> probe.click(box, pointer.shift()));
+            under.cable().ifPresent(cable -> probe.click(cable, pointer.shift()));
         }
     }
 

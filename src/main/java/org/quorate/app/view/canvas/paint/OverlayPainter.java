@@ -10,9 +10,11 @@ import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.app.view.canvas.state.LinkHandle;
+import org.quorate.app.view.canvas.state.LitPaths;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.look.SearchMark;
+import org.quorate.drawing.scene.LineParts;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.scene.ZoomedArrangement;
@@ -25,12 +27,16 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 
 /// Shows the signs of interaction over the drawing: hover, selection, focus, and what a gesture shows. A drag changes only this.
 public final class OverlayPainter {
 
     private static final double FOCUS_GAP = 3;
     private static final int MOST_FRAMES = 400;
+    /// The soft edge of a selection frame, which tells it from the outline of a blue card. In pixels.
+    private static final double GLOW = 3;
 
     private final Marks below = new Marks();
     private final Marks above = new Marks();
@@ -39,6 +45,8 @@ public final class OverlayPainter {
     private Viewport viewport = Viewport.of(1, 1);
     private Colours colours;
     private double scale = 1;
+    private List<Object> litFor = List.of();
+    private LitPaths lit = LitPaths.NONE;
 
     public OverlayPainter(Colours colours) {
         this.colours = colours;
@@ -65,7 +73,10 @@ public final class OverlayPainter {
         model.hovered().filter(id -> !model.selection().contains(id)).stream().flatMap(id -> model.seen().instances(id).stream()).map(Placed::bounds)
                 .forEach(bounds -> frame(screen(bounds).grown(1), Token.ACCENT, 1));
         sought(model);
-        model.links().pointed().ifPresent(this::pointed);
+        if (feedback == Feedback.NONE || model.probe().isPresent()) {
+            light(model, litPaths(model, drawing));
+        }
+        model.links().pointed().ifPresent(link -> pointed(link, model.probe().isEmpty()));
         model.links().shown().ifPresentOrElse(link -> selected(link, model.links().held()), () -> selection(model, drawing, focused));
         if (feedback == Feedback.NONE) {
             Handles.of(model).forEach(this::handle);
@@ -109,13 +120,13 @@ public final class OverlayPainter {
     private void dragged(CanvasModel model) {
         Feedback feedback = model.feedback();
         feedback.dragged().stream().flatMap(id -> model.picture().arrangement().find(id).stream())
-                .forEach(root -> frame(screen(root.bounds().moved(feedback.dx(), feedback.dy())).grown(Handles.gap(model.viewport())), Token.SELECTION, 2));
+                .forEach(root -> frame(screen(root.bounds().moved(feedback.dx(), feedback.dy())).grown(Handles.gap(model.viewport())), Token.ACCENT, 2));
     }
 
     private void selection(CanvasModel model, Drawing drawing, boolean focused) {
         ZoomedArrangement seen = model.seen();
         double px = colours.palette() == Palette.HIGH_CONTRAST ? 3 : 2;
-        model.links().ofSelection().forEach(link -> line(link, Token.SELECTION, 3));
+        model.links().ofSelection().forEach(link -> line(link, Token.ACCENT, 3));
         cablesOfNetworks(model);
         for (ElementId id : model.selection().ids()) {
             for (Placed placed : seen.instances(id)) {
@@ -140,7 +151,7 @@ public final class OverlayPainter {
         model.links().drawn().stream()
                 .filter(link -> link.states() instanceof Statement.Cable && !Collections.disjoint(link.ends(), networks))
                 .flatMap(link -> link.segments().stream()).filter(segment -> segment.grown(1).overlaps(viewport.visible())).limit(MOST_FRAMES)
-                .forEach(segment -> marks.fill(screen(segment).grown(Math.min(5, 6 * viewport.zoom())), colours.of(Token.SELECTION), 0.25));
+                .forEach(segment -> marks.fill(screen(segment).grown(Math.min(5, 6 * viewport.zoom())), colours.of(Token.ACCENT), 0.25));
     }
 
     /// The frame stays open at a badge on its upper right corner.
@@ -148,17 +159,54 @@ public final class OverlayPainter {
         Optional<Rect> corner = badge.filter(area -> area.y() < rect.y() + px).map(area -> area.grown(2));
         double right = corner.map(Rect::x).orElse(rect.right());
         double top = corner.map(Rect::bottom).orElse(rect.y());
-        fill(new Rect(rect.x(), rect.y(), right - rect.x(), px), Token.SELECTION);
-        fill(new Rect(rect.x(), rect.bottom() - px, rect.width(), px), Token.SELECTION);
-        fill(new Rect(rect.x(), rect.y(), px, rect.height()), Token.SELECTION);
-        fill(new Rect(rect.right() - px, top, px, rect.bottom() - top), Token.SELECTION);
+        fill(new Rect(rect.x(), rect.y(), right - rect.x(), px), Token.ACCENT);
+        fill(new Rect(rect.x(), rect.bottom() - px, rect.width(), px), Token.ACCENT);
+        fill(new Rect(rect.x(), rect.y(), px, rect.height()), Token.ACCENT);
+        fill(new Rect(rect.right() - px, top, px, rect.bottom() - top), Token.ACCENT);
+        glow(new Rect(rect.x() - GLOW, rect.y() - GLOW, right - rect.x() + GLOW, GLOW));
+        glow(new Rect(rect.x() - GLOW, rect.bottom(), rect.width() + GLOW, GLOW));
+        glow(new Rect(rect.x() - GLOW, rect.y(), GLOW, rect.height()));
+        double side = corner.isPresent() ? top : top - GLOW;
+        glow(new Rect(rect.right(), side, GLOW, rect.bottom() + GLOW - side));
     }
 
-    /// A cable shows that it can be dragged by a handle at its port.
-    private void pointed(Link link) {
-        boolean isCable = link.states() instanceof Statement.Cable;
-        line(link, link.ink(), isCable ? 3 : Math.max(2, link.kind().px()));
-        if (isCable) {
+    private void glow(Rect rect) {
+        marks.fill(rect, colours.of(Token.ACCENT), 0.35);
+    }
+
+    /// The paths are found once for each line or object under the pointer, not in each frame.
+    private LitPaths litPaths(CanvasModel model, Drawing drawing) {
+        Optional<Link> line = model.links().pointed();
+        Optional<ElementId> device = model.hovered()
+                .filter(id -> model.element(id).filter(element -> element instanceof Switch || element instanceof SiteLink).isPresent());
+        if (line.isEmpty() && device.isEmpty()) {
+            litFor = List.of();
+            lit = LitPaths.NONE;
+            return lit;
+        }
+        List<Object> wanted = List.of(line.map(Link::id), device, model.seen());
+        if (!wanted.equals(litFor)) {
+            litFor = wanted;
+            lit = line.isPresent() ? LitPaths.of(line.get(), drawing.cables(model.view()))
+                    : LitPaths.of(device.orElseThrow(), drawing.cables(model.view()));
+        }
+        return lit;
+    }
+
+    private void light(CanvasModel model, LitPaths paths) {
+        Rect visible = viewport.visible();
+        paths.routes().stream().flatMap(LineParts::parts).filter(part -> part.grown(1).overlaps(visible)).limit(MOST_FRAMES)
+                .forEach(part -> fill(snapped(viewport.screen(part).grown(1.5)), Token.ACCENT));
+        paths.ends().stream().flatMap(id -> model.seen().show(id).stream())
+                .forEach(placed -> frame(screen(placed.bounds()).grown(1), Token.ACCENT, 2));
+    }
+
+    /// While editing, a cable shows that it can be dragged by a handle at its port.
+    private void pointed(Link link, boolean isEditing) {
+        if (lit.routes().isEmpty()) {
+            line(link, link.ink(), Math.max(2, link.kind().px()));
+        }
+        if (isEditing && link.states() instanceof Statement.Cable) {
             frame(around(link.route().getFirst(), Math.max(7, 3.5 * viewport.zoom() + 3)), Token.ACCENT, 2);
         }
     }
@@ -168,7 +216,7 @@ public final class OverlayPainter {
         switch (handle.use()) {
             case RESIZE -> {
                 fill(square, Token.HOST);
-                frame(square, Token.SELECTION, 2);
+                frame(square, Token.ACCENT, 2);
             }
             case LINK -> {
                 fill(square, Token.ACCENT);
@@ -199,14 +247,14 @@ public final class OverlayPainter {
     ///
     /// @param held the handle that the keys move
     private void selected(Link link, Optional<LinkHandle> held) {
-        line(link, Token.SELECTION, 3);
+        line(link, Token.ACCENT, 3);
         for (LinkHandle handle : LinkHandle.of(link)) {
             Point at = handle.place();
             if (handle.use() == LinkHandle.Use.BEND) {
-                square(at, 8, Token.SELECTION);
+                square(at, 8, Token.ACCENT);
             } else {
                 square(at, 10, Token.HOST);
-                frame(around(at, 5), Token.SELECTION, 2);
+                frame(around(at, 5), Token.ACCENT, 2);
             }
         }
         held.ifPresent(handle -> frame(around(handle.place(), 8), Token.INK, 2));

@@ -5,7 +5,7 @@ import org.quorate.analysis.Part;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.shape.Level;
-import org.quorate.layout.Cable;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Cabling;
 import org.quorate.model.Diagram.Point;
 
@@ -17,6 +17,8 @@ public final class CableHits {
     /// In world units.
     private static final double QUESTION_RADIUS = 8;
     private static final double LABEL_INSET = 9;
+    /// The average width of a letter in a label.
+    private static final double LETTER = 6.5;
 
     private CableHits() {
     }
@@ -70,9 +72,11 @@ public final class CableHits {
 
     /// Below 100 %, a label keeps its size on the screen as far as its column allows.
     private static double labelWidth(CanvasModel model, Part port) {
-        Cabling cabling = model.seen().show(port.element()).map(card -> card.box().cabling()).orElse(Cabling.NONE);
-        double width = cabling.ports().stream().flatMap(lead -> lead.cables().stream()).filter(cable -> cable.from().equals(port))
-                .mapToDouble(Cable::labelWidth).max().orElse(0);
+        BoxId card = BoxId.of(port.element());
+        Cabling cabling = model.seen().show(port.element()).map(placed -> placed.box().cabling()).orElse(Cabling.NONE);
+        double width = cabling.ports().stream().filter(lead -> lead.cables().getFirst().from().equals(port))
+                .map(lead -> model.view().isFull() ? lead.label(card) : lead.networkLabel(card))
+                .mapToDouble(label -> label.length() * LETTER).max().orElse(0);
         return Math.max(width, Math.min(width / model.viewport().zoom(), cabling.width()));
     }
 

@@ -37,8 +37,7 @@ import org.quorate.model.edit.Edit;
 public final class CanvasModel {
 
     /// of a fitted drawing, in pixels
-    private static final double LEAST_ABOVE = 16;
-    private static final double MOST_RAISED = 50;
+    private static final double MOST_ABOVE = 40;
     /// A drawing grows to the right and down from its first node, and its switches appear above it. In pixels.
     private static final double BESIDE_FIRST = 40;
     private static final double ABOVE_FIRST = 72;
@@ -57,14 +56,13 @@ public final class CanvasModel {
     private ShownDevices seenDevices = ShownDevices.NONE;
     private View seenView = View.at(1);
     private ZoomedArrangement seen;
-    private Viewport viewport = Viewport.of(1, 1);
+    private final Framing framing = new Framing(this::extent, CanvasModel::fitting, this::moved);
     private View view = View.at(1);
     private Feedback feedback = Feedback.NONE;
     private Optional<ElementId> hovered = Optional.empty();
     private boolean snapping = true;
     private boolean connecting;
     private boolean grid = true;
-    private double covered;
     private final LinkPick links = new LinkPick(this);
     private Set<ElementId> sought = Set.of();
     private List<PathTrace> highlighted = List.of();
@@ -158,11 +156,12 @@ public final class CanvasModel {
         show(Picture.of(session.design(), session.facts()));
     }
 
-    /// Shows another picture. The view stays as it is.
+    /// Shows another picture. The view stays as it is, unless a fitted drawing has grown out of it.
     public void show(Picture next) {
         normal = next;
         picture = probed();
         past.add(next.shown());
+        framing.edited();
         hovered = hovered.filter(id -> next.boundsOf(id).isPresent());
         tell();
     }
@@ -179,15 +178,23 @@ public final class CanvasModel {
     }
 
     public Viewport viewport() {
-        return viewport;
+        return framing.viewport();
     }
 
+    /// Zooms or pans for the user, which ends the fit.
     public void look(Viewport next) {
-        if (!next.equals(viewport)) {
-            viewport = next;
-            view = view.zoomed(next.zoom());
-            tell();
-        }
+        framing.look(next);
+    }
+
+    private void moved(Viewport next) {
+        view = view.zoomed(next.zoom());
+        tell();
+    }
+
+    /// Returns an action that brings back the present view.
+    public Runnable rememberView() {
+        Viewport now = viewport();
+        return isFitted() ? framing::keepInView : () -> look(now.resized(viewport().width(), viewport().height()));
     }
 
     /// The zoom with the level of detail that goes with it.
@@ -304,6 +311,7 @@ public final class CanvasModel {
 
     public void overlay(Overlay next) {
         overlay = next;
+        framing.replaced();
         tell();
     }
 
@@ -313,6 +321,10 @@ public final class CanvasModel {
     }
 
     public void probe(Optional<Probe> next) {
+        if (next.isPresent() != probe.isPresent()) {
+            framing.replaced();
+        }
+        framing.edited();
         probe = next;
         picture = probed();
         view = view.withSpare(next.isPresent());
@@ -322,7 +334,7 @@ public final class CanvasModel {
 
     /// The boxes of elements at a point of the screen, the innermost first.
     public List<Placed> hit(double screenX, double screenY) {
-        return seen().at(viewport.worldX(screenX), viewport.worldY(screenY)).stream().filter(placed -> placed.id().element().isPresent() && placed.kind() != Box.Kind.FENCE_STRIP
+        return seen().at(viewport().worldX(screenX), viewport().worldY(screenY)).stream().filter(placed -> placed.id().element().isPresent() && placed.kind() != Box.Kind.FENCE_STRIP
                 && placed.kind() != Box.Kind.TRAY).toList();
     }
 
@@ -361,55 +373,64 @@ public final class CanvasModel {
     /// Tells the findings, because they bring out fence devices.
     public void mark(List<Finding> found) {
         findings = found;
+        framing.edited();
         devices = Optional.empty();
     }
 
     /// The shield at a point of the screen.
     public Optional<NodeShield> shieldAt(double screenX, double screenY) {
         return hit(screenX, screenY).stream().findFirst()
-                .flatMap(card -> NodeShield.at(viewport.worldX(screenX), viewport.worldY(screenY), card, view, picture.facts()));
+                .flatMap(card -> NodeShield.at(viewport().worldX(screenX), viewport().worldY(screenY), card, view, picture.facts()));
     }
 
-    /// Shows everything, small designs at up to twice their size.
+    /// Shows everything, at 100 % at most, and keeps it in view until the user zooms or pans.
     public void fit() {
-        fit(2);
+        framing.fit();
+        tell();
     }
 
-    /// Shows everything at its own size at most: a drawing that has just been begun needs ground around it. What was put
-    /// somewhere by hand stays there.
+    public boolean isFitted() {
+        return framing.isFitted();
+    }
+
+    /// The same for a drawing that has just been begun, which needs ground around it. What was put somewhere by hand stays there.
     public void fitWithRoom() {
         Rect all = shown().bounds();
-        if (picture.design().diagram().spots().isEmpty() && shown().children(BoxId.ROOT).size() == 1 && picture.facts().nodes().all().size() == 1) {
-            look(Viewport.of(viewport.width(), viewport.height()).panned(BESIDE_FIRST - all.x(), ABOVE_FIRST - all.y()));
-        } else if (picture.design().diagram().spots().isEmpty() || viewport.fitting(all, 1, covered).zoom() < viewport.zoom()) {
-            fit(1);
+        if (!picture.design().diagram().spots().isEmpty()) {
+            framing.keepInView();
+        } else if (shown().children(BoxId.ROOT).size() == 1 && picture.facts().nodes().all().size() == 1) {
+            look(Viewport.of(viewport().width(), viewport().height()).panned(BESIDE_FIRST - all.x(), ABOVE_FIRST - all.y()));
+            framing.keepInView();
         } else {
-            reveal(all);
+            fit();
         }
     }
 
-    private void fit(double largest) {
+    private Rect extent() {
         // Trunks run beside the last card.
-        Rect all = shown().children(BoxId.ROOT).stream().filter(placed -> !placed.box().cabling().ports().isEmpty()).map(Placed::footprint)
+        return shown().children(BoxId.ROOT).stream().filter(placed -> !placed.box().cabling().ports().isEmpty()).map(Placed::footprint)
                 .reduce(shown().bounds(), Rect::union);
-        Viewport centred = viewport.fitting(all, largest, covered);
-        // spare room goes to the foot first, where legends and the timeline open
-        look(all.width() > 0 ? centred.panned(0, -Math.clamp(centred.screenY(all.y()) - LEAST_ABOVE, 0, MOST_RAISED)) : viewport.zoomedTo(1));
     }
 
-    /// Whether all of an area is in view, and under nothing.
+    /// Spare room goes to the foot, so that a panel that opens there often moves nothing.
+    private static Viewport fitting(Viewport screen, Rect all) {
+        Viewport centred = screen.fitting(all, 1);
+        return all.width() > 0 ? centred.panned(0, Math.min(0, MOST_ABOVE - centred.screenY(all.y()))) : screen.zoomedTo(1);
+    }
+
+    /// Whether all of an area is in view.
     public boolean shows(Rect area) {
-        return viewport.above(covered).contains(area);
+        return viewport().visible().contains(area);
     }
 
-    /// By how many pixels the screen is too low for an area; negative if there is room.
-    public double missingHeight(Rect area) {
-        return (area.height() - viewport.above(covered).height()) * viewport.zoom() + LEAST_ABOVE;
-    }
-
-    /// Moves just as far as is needed to show an area.
+    /// Moves just as far as is needed to show an area. A fitted drawing stays whole.
     public void reveal(Rect area) {
-        look(viewport.revealing(area, covered));
+        if (isFitted()) {
+            framing.keepInView();
+        }
+        if (!isFitted() || !shows(area)) {
+            look(viewport().revealing(area));
+        }
     }
 
     /// Brings elements and their cables into view, and zooms out if they do not fit.
@@ -417,8 +438,12 @@ public final class CanvasModel {
         catchUp();
         Optional<Rect> area = ids.stream().flatMap(id -> picture.arrangement().show(id).stream()).map(Placed::footprint).reduce(Rect::union);
         if (area.isPresent() && !shows(area.get())) {
-            Viewport fitting = viewport.fitting(area.get(), viewport.zoom(), covered);
-            look(fitting.zoom() < viewport.zoom() ? fitting : viewport.revealing(area.get(), covered));
+            Viewport fitting = viewport().fitting(area.get(), viewport().zoom());
+            if (!isFitted() && fitting.zoom() < viewport().zoom()) {
+                look(fitting);
+            } else {
+                reveal(area.get());
+            }
         }
     }
 
@@ -428,23 +453,18 @@ public final class CanvasModel {
         picture.boundsOf(ids).filter(area -> !shows(area)).ifPresent(this::reveal);
     }
 
-    /// Tells the size of the screen. The drawing keeps its zoom and its place.
+    /// Tells the size of the screen. A fitted drawing follows it and the edits since the last call; any other keeps its zoom and its place.
     public void resize(double width, double height) {
-        look(viewport.resized(width, height));
+        framing.update(width, height);
     }
 
-    /// How much at the foot of the screen lies under something else.
-    public double covered() {
-        return covered;
-    }
-
-    /// Tells how much at the foot of the screen lies under something else.
-    public void cover(double pixels) {
-        covered = pixels;
+    /// While it is held, during a gesture or a rename, a fitted drawing stays under the pointer.
+    public void hold(boolean on) {
+        framing.hold(on);
     }
 
     public void fitSelection() {
-        picture.boundsOf(selection.ids()).ifPresent(area -> look(viewport.fitting(area, 1.5, covered)));
+        picture.boundsOf(selection.ids()).ifPresent(area -> look(viewport().fitting(area, 1.5)));
     }
 
     /// Whether nothing is drawn.

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -40,7 +41,6 @@ public final class LinkPick {
     private final CanvasModel model;
     private List<Link> drawn = List.of();
     private Optional<Link> pointed = Optional.empty();
-    private Point pointer = new Point(0, 0);
     private Optional<BoxId> selected = Optional.empty();
     private Optional<Link> moving = Optional.empty();
     private int held = -1;
@@ -66,7 +66,16 @@ public final class LinkPick {
     /// The link at a point of the screen: it lies above racks and sites, and below all that stands in them.
     /// A port and its label belong to their cable.
     public Optional<Link> at(double x, double y) {
-        return CableHits.at(model, x, y).or(() -> lineAt(x, y)).or(() -> uplinkEndAt(x, y));
+        return CableHits.at(model, x, y).or(() -> lineAt(x, y, link -> link.states().element().isPresent())).or(() -> uplinkEndAt(x, y));
+    }
+
+    /// The same, or else a bundle of cables, which can be pointed at but not selected.
+    public Optional<Link> under(double x, double y) {
+        return at(x, y).or(() -> lineAt(x, y, LinkPick::isBundle));
+    }
+
+    private static boolean isBundle(Link link) {
+        return (link.kind() == LinkKind.CABLE || link.kind() == LinkKind.RING) && link.states().element().isEmpty();
     }
 
     /// The ends of an uplink are on the borders of its switches, which would cover them.
@@ -81,13 +90,13 @@ public final class LinkPick {
                 .min(Comparator.comparingDouble(link -> distance(link, x, y))).flatMap(link -> link.states().element());
     }
 
-    private Optional<Link> lineAt(double x, double y) {
+    private Optional<Link> lineAt(double x, double y, Predicate<Link> isWanted) {
         boolean covered = model.hit(x, y).stream().findFirst().map(Placed::kind).filter(kind -> switch (kind) {
             case ROOT, SITE, RACK, FENCE_STRIP, TRAY -> false;
             case SWITCH, SITE_LINK, NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> true;
         }).isPresent();
         return covered ? Optional.empty()
-                : drawn.stream().filter(link -> link.states().element().isPresent() && distance(link, x, y) <= REACH_PX)
+                : drawn.stream().filter(link -> isWanted.test(link) && distance(link, x, y) <= REACH_PX)
                         .min(Comparator.comparingDouble((Link link) -> distance(link, x, y)).thenComparing(Link::faint));
     }
 
@@ -105,7 +114,7 @@ public final class LinkPick {
         Point to = screen(end);
         double dx = Math.max(0, Math.max(Math.min(from.x(), to.x()) - x, x - Math.max(from.x(), to.x())));
         double dy = Math.max(0, Math.max(Math.min(from.y(), to.y()) - y, y - Math.max(from.y(), to.y())));
-        return Math.hypot(dx, dy);
+        return Math.sqrt(dx * dx + dy * dy);
     }
 
     private Point screen(Point world) {
@@ -116,28 +125,22 @@ public final class LinkPick {
         return pointed;
     }
 
-    /// Where the pointer came to the link that it is on, in world units.
-    public Point pointer() {
-        return pointer;
-    }
-
     /// Points at what is at a point of the screen.
     ///
-    /// @return whether that is a link
+    /// @return whether that is a link that can be selected
     public boolean point(double x, double y) {
-        Optional<Link> next = at(x, y);
-        point(next, new Point(model.viewport().worldX(x), model.viewport().worldY(y)));
-        return next.isPresent();
+        Optional<Link> next = under(x, y);
+        point(next);
+        return next.filter(link -> !isBundle(link)).isPresent();
     }
 
     /// The pointer has gone elsewhere.
     public void leave() {
-        point(Optional.empty(), pointer);
+        point(Optional.empty());
     }
 
-    private void point(Optional<Link> next, Point at) {
+    private void point(Optional<Link> next) {
         if (!next.equals(pointed)) {
-            pointer = at;
             pointed = next;
             model.tell();
         }

@@ -1,6 +1,7 @@
 package org.quorate.app.view.canvas.state;
 
 import java.util.Optional;
+import org.quorate.analysis.Part;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
@@ -14,6 +15,15 @@ public interface Probe {
 
     /// The pointer is over something else; x and y are in world units.
     void hover(Optional<BoxId> box, double x, double y);
+
+    /// A click on the cable of a port or BMC, or on a cable between sites.
+    default void click(Part cable, boolean together) {
+    }
+
+    /// The pointer is over such a cable; x and y are in world units.
+    default void hover(Part cable, double x, double y) {
+        hover(Optional.empty(), x, y);
+    }
 
     /// A menu for an element is wanted at a point of the screen.
     void menu(BoxId box, double screenX, double screenY);

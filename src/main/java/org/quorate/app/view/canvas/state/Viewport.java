@@ -43,12 +43,7 @@ public record Viewport(double zoom, double left, double top, double width, doubl
 
     /// The part of the world that is in view.
     public Rect visible() {
-        return above(0);
-    }
-
-    /// The part of the world that is in view above so many pixels at the foot of the screen.
-    public Rect above(double covered) {
-        return new Rect(left, top, width / zoom, Math.max(0, height - covered) / zoom);
+        return new Rect(left, top, width / zoom, height / zoom);
     }
 
     /// Moves the world with the pointer, by screen pixels.
@@ -74,22 +69,15 @@ public record Viewport(double zoom, double left, double top, double width, doubl
 
     /// Shows all of an area, no larger than a limit.
     public Viewport fitting(Rect area, double largest) {
-        return fitting(area, largest, 0, MARGIN);
-    }
-
-    /// Shows all of an area above what is covered.
-    ///
-    /// @param covered at the foot of the screen, in pixels
-    public Viewport fitting(Rect area, double largest, double covered) {
-        return fitting(area, largest, covered, MARGIN);
+        return fitting(area, largest, MARGIN);
     }
 
     /// @param margin left free on each side, in pixels
-    public Viewport fitting(Rect area, double largest, double covered, double margin) {
+    public Viewport fitting(Rect area, double largest, double margin) {
         double across = (width - 2 * margin) / Math.max(1, area.width());
-        double down = Math.max(1, height - covered - 2 * margin) / Math.max(1, area.height());
+        double down = Math.max(1, height - 2 * margin) / Math.max(1, area.height());
         double next = Math.clamp(Math.min(across, down), LEAST, Math.min(largest, MOST));
-        return new Viewport(next, area.centerX() - width / 2 / next, area.centerY() - (height - covered) / 2 / next, width, height);
+        return new Viewport(next, area.centerX() - width / 2 / next, area.centerY() - height / 2 / next, width, height);
     }
 
     /// Another size of the screen; the drawing stays where it is, seen from the upper left corner.
@@ -99,14 +87,9 @@ public record Viewport(double zoom, double left, double top, double width, doubl
 
     /// Moves just as far as is needed to have an area in view; centres it when it does not fit.
     public Viewport revealing(Rect area) {
-        return revealing(area, 0);
-    }
-
-    /// @param covered at the foot of the screen, in pixels
-    public Viewport revealing(Rect area, double covered) {
         double margin = MARGIN / zoom;
         return new Viewport(zoom, shifted(left, width / zoom, area.x() - margin, area.right() + margin),
-                shifted(top, above(covered).height(), area.y() - margin, area.bottom() + margin), width, height);
+                shifted(top, height / zoom, area.y() - margin, area.bottom() + margin), width, height);
     }
 
     private static double shifted(double start, double length, double from, double to) {

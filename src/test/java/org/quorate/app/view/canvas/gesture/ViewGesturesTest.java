@@ -34,12 +34,43 @@ class ViewGesturesTest {
     }
 
     @Test
-    void panels_and_legends_change_neither_zoom_nor_place() {
+    void aFittedDrawingFollowsTheScreenUntilTheUserPans() {
         bench.model.fit();
         Viewport fitted = bench.model.viewport();
         bench.model.resize(800, 500);
-        bench.model.cover(68);
-        assertThat(bench.model.viewport()).isEqualTo(new Viewport(fitted.zoom(), fitted.left(), fitted.top(), 800, 500));
+        assertThat(bench.model.shows(bench.model.shown().bounds())).isTrue();
+        bench.model.resize(fitted.width(), fitted.height());
+        assertThat(bench.model.viewport()).isEqualTo(fitted);
+
+        bench.model.look(fitted.panned(5, 0));
+        bench.model.resize(800, 500);
+        assertThat(bench.model.viewport()).isEqualTo(fitted.panned(5, 0).resized(800, 500));
+    }
+
+    @Test
+    void aSmallDesignIsNotMagnified() {
+        bench.model.resize(8000, 6000);
+        bench.model.fit();
+        assertThat(bench.model.viewport().zoom()).isEqualTo(1);
+    }
+
+    @Test
+    void anEditMovesAFittedDrawingOnlyIfItLeavesTheViewAndNotDuringAGesture() {
+        bench.model.resize(3000, 2000);
+        bench.model.fit();
+        Viewport fitted = bench.model.viewport();
+        ElementId rack = bench.id(Rack.class, "rack-c");
+        bench.model.session().commit(Movable.move(bench.model.picture(), List.of(rack), 100, 0));
+        bench.model.resize(3000, 2000);
+        assertThat(bench.model.viewport()).isEqualTo(fitted);
+
+        bench.model.hold(true);
+        bench.model.session().commit(Movable.move(bench.model.picture(), List.of(rack), 3000, 0));
+        bench.model.resize(3000, 2000);
+        assertThat(bench.model.viewport()).isEqualTo(fitted);
+        bench.model.hold(false);
+        bench.model.resize(3000, 2000);
+        assertThat(bench.model.shows(bench.model.shown().bounds())).isTrue();
     }
 
     @Test
@@ -94,17 +125,15 @@ class ViewGesturesTest {
     }
 
     @Test
-    void a_legend_covers_nothing_of_what_is_fitted_or_of_what_is_revealed() {
+    void theFootOfTheScreenCutsNothingOfWhatIsFittedOrRevealed() {
         Bench large = Bench.of(FixedDesigns.named("scale-out-16-64-64"));
         large.model.resize(876, 631);
         large.model.fit();
         assertThat(large.model.view().level()).as("in a window of 1366x768").isEqualTo(Level.NAMES);
-        large.model.resize(790, 583);
-        large.model.cover(68);
-        large.model.fit();
+        large.model.resize(790, 583 - 68);
         Rect all = large.model.shown().bounds();
         assertThat(large.model.viewport().screenY(all.bottom())).isLessThanOrEqualTo(583 - 68);
-        large.model.look(Viewport.of(790, 583));
+        large.model.look(Viewport.of(790, 583 - 68));
         Rect under = new Rect(100, 530, 40, 20);
         assertThat(large.model.shows(under)).isFalse();
         large.model.reveal(under);

@@ -1,0 +1,89 @@
+package org.quorate.app.shell;
+
+import javafx.geometry.Orientation;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/// The bar below a diagram, with the legend at the left and the zoom buttons at the right. Hints and notes appear over the legend, so
+/// they cover no object and usually move none.
+public final class ViewFoot extends Region {
+
+    /// Two lines of text.
+    private static final double HEIGHT = 30;
+
+    private final Region legend;
+    private final Label hint = new Label();
+    private final VBox notes = new VBox();
+    private final HBox controls;
+
+    public ViewFoot(Region legend, Node... controls) {
+        this.legend = legend;
+        this.controls = new HBox(controls);
+        this.controls.getStyleClass().add("view-controls");
+        getStyleClass().add("view-foot");
+        hint.setId("view-hint");
+        hint.setWrapText(true);
+        hint.setManaged(false);
+        hint.setVisible(false);
+        notes.setPickOnBounds(false);
+        getChildren().addAll(legend, hint, notes, this.controls);
+    }
+
+    /// Describes what is under the pointer; an empty text removes the hint.
+    public void hint(String text) {
+        hint.setText(text);
+        hint.setVisible(!text.isEmpty());
+    }
+
+    /// Returns the place for the window's notes.
+    Pane notes() {
+        return notes;
+    }
+
+    @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
+    }
+
+    @Override
+    protected double computeMinWidth(double height) {
+        return 0;
+    }
+
+    @Override
+    protected double computePrefWidth(double height) {
+        return 0;
+    }
+
+    @Override
+    protected double computeMinHeight(double width) {
+        return computePrefHeight(width);
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+        if (width <= 0) {
+            return HEIGHT;
+        }
+        double left = textWidth(width);
+        return Math.ceil(Math.max(HEIGHT, Math.max(legend.prefHeight(left), notes.prefHeight(left))));
+    }
+
+    private double textWidth(double width) {
+        return Math.max(1, width - Math.ceil(controls.prefWidth(-1)));
+    }
+
+    @Override
+    protected void layoutChildren() {
+        double left = textWidth(getWidth());
+        double notesHeight = Math.ceil(notes.prefHeight(left));
+        legend.resizeRelocate(0, 0, left, getHeight());
+        hint.resizeRelocate(0, getHeight() - HEIGHT, left, HEIGHT);
+        notes.resizeRelocate(0, getHeight() - notesHeight, left, notesHeight);
+        controls.resizeRelocate(left, 0, getWidth() - left, HEIGHT);
+    }
+}
