@@ -20,7 +20,7 @@ record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs
         WorkArea area = new WorkArea(work, program, dialogs, notices, exports);
         CanvasView canvas = area.canvas();
         EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, ids -> area.views().shown().shows(ids),
-                canvas::drawnInside,
+                canvas::drawnInside, canvas::toCopy,
                 canvas::paste, () -> area.views().shown().linkRemoval());
         ReportCommand reports = new ReportCommand(work.session(), work.store(), work.goals()::checker, work.tasks(), dialogs, notices);
         WindowModes modes =

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.drawing.link.CableLinks;
 import org.quorate.drawing.link.LinkLook;
 import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.Chips;
@@ -36,6 +37,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -90,6 +92,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case CABLE -> hasPort(scene, lead -> lead.to().isPresent());
             case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
             case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
+            case BETWEEN_SITES -> hasLineBetweenSites(topology);
             case SERVICE, SERVICE_KIND -> topology.all(Primitive.class).anyMatch(Drift::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
             case SHIELD, SHIELD_GAP -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
@@ -119,12 +122,22 @@ public record Legend(String title, String remark, List<Entry> entries) {
                         && area.width() > 1.05 * area.height());
     }
 
+    private static boolean hasLineBetweenSites(Topology topology) {
+        for (Switch device : topology.all(Switch.class).toList()) {
+            if (device.uplinks().stream().anyMatch(to -> CableLinks.areInTwoSites(device.id(), to, topology))) {
+                return true;
+            }
+        }
+        return topology.all(SiteLink.class).findAny().isPresent();
+    }
+
     private static boolean hasPort(Scene scene, Predicate<Lead> wanted) {
         return scene.arrangement().boxes().stream().flatMap(placed -> placed.box().cabling().ports().stream()).anyMatch(wanted);
     }
 
     private enum Kind {
-        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, SERVICE_KIND, PROMOTED, SHIELD, SHIELD_GAP, FEED,
+        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, BETWEEN_SITES, SERVICE, SERVICE_KIND, PROMOTED, SHIELD,
+        SHIELD_GAP, FEED,
         ERROR
     }
 
@@ -141,6 +154,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.CABLE, trunk()),
                 Map.entry(Kind.OPEN_PORT, arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated")),
                 Map.entry(Kind.UPLINK, arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink")),
+                Map.entry(Kind.BETWEEN_SITES, betweenSites()),
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
                 Map.entry(Kind.SHIELD_GAP, unknownShield()), Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
@@ -160,7 +174,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
         return new Legend("Network", "network connections", List.of(
                 arrow(LinkKind.CABLE, Link.End.JOINT, "cable, joined to the trunk of its switch"),
                 arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated"), arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink"),
-                line(LinkKind.STORAGE, false, "use of storage"), line(LinkKind.QUORUM_DEVICE, false, "quorum device"),
+                betweenSites(), line(LinkKind.STORAGE, false, "use of storage"), line(LinkKind.QUORUM_DEVICE, false, "quorum device"),
                 line(LinkKind.CABLE, true, "not selected")));
     }
 
@@ -223,6 +237,13 @@ public record Legend(String title, String remark, List<Entry> entries) {
             pen.fill(1, dot.y() - 3.5, 7, 7, Token.NET_BLUE);
             LinkLook.end(Link.End.JOINT, new Point(0, dot.y()), dot, Token.NET_BLUE, 1, pen.shapes());
         }, "port, cabled to the trunk of a switch");
+    }
+
+    private static Entry betweenSites() {
+        return entry(pen -> {
+            pen.shapes().add(Shape.Line.solid(0, HEIGHT / 2, WIDTH, HEIGHT / 2, LinkKind.SITES.token(), LinkKind.SITES.px()));
+            LinkLook.split(pen.shapes(), List.of(), LinkKind.SITES.token(), LinkKind.SITES.px(), 1);
+        }, "link between sites");
     }
 
     private static Entry promoted() {

@@ -1,5 +1,6 @@
 package org.quorate.layout;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,29 @@ public final class StoredPositions {
         PreviousPositions positions = PreviousPositions.NONE.after(shown, stored.diagram()).inPlaces(shown);
         stored.reproduce(Packing.arrange(shown.containment(), stored.diagram(), positions));
         return stored.diagram();
+    }
+
+    /// Returns the diagram for copies of some objects. It stores all that is shown in those that are sites or racks, because a copy would
+    /// be packed differently from its original.
+    public static Diagram inside(Collection<ElementId> objects, Arrangement shown, Diagram diagram) {
+        StoredPositions stored = new StoredPositions(shown.containment(), diagram);
+        for (ElementId object : objects) {
+            shown.find(BoxId.of(object)).ifPresent(place -> stored.storeContents(place, shown));
+        }
+        return stored.diagram();
+    }
+
+    private void storeContents(Placed place, Arrangement shown) {
+        if (!place.box().isOpenPlace()) {
+            return;
+        }
+        storeSize(place);
+        for (Placed box : shown.children(place.id())) {
+            if (hasPosition(box, place) && !shown.isInSwitchRow(box)) {
+                change(box, spot -> spot.withAt(Optional.of(shown.relative(box))));
+            }
+            storeContents(box, shown);
+        }
     }
 
     private Diagram diagram() {

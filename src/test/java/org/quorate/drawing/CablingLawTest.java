@@ -102,6 +102,7 @@ class CablingLawTest {
             assertThat(reader.ambiguities()).isEmpty();
             boxes.forEach(this::portsLeadToTheirSwitches);
             linksJoinTheirEnds();
+            uplinksAreSeparateLines();
             reader.lines().forEach(this::crossesNoOtherBox);
             assertThat(Legibility.faults(list, FONTS)).isEmpty();
         }
@@ -209,6 +210,25 @@ class CablingLawTest {
                 assertThat(reached(reader.from(shown(link.id()).bounds().grown(0.5)))).as(link.name())
                         .containsExactlyInAnyOrder(BoxId.of(link.id()), BoxId.of(link.from()), BoxId.of(link.to()));
             }
+        }
+
+        /// A line that reaches more than two switches would seem to join the wrong ones. A line between sites is wider than any other.
+        private void uplinksAreSeparateLines() {
+            for (Group group : list.groups().stream().filter(group -> group.layer() == Group.Layer.LINKS).toList()) {
+                if (group.shapes().getLast() instanceof Shape.Polygon arrow) {
+                    Rect tip = new Rect(arrow.points().getFirst().x(), arrow.points().getFirst().y(), 0, 0);
+                    List<BoxId> ends = reached(reader.from(tip.grown(0.5))).stream().filter(id -> !isSite(id)).toList();
+                    assertThat(ends).as("ends of %s", group.id()).hasSize(2);
+                    boolean isDouble = group.shapes().stream().anyMatch(shape -> shape instanceof Shape.Line line && line.px() > 3);
+                    assertThat(isDouble).as("%s is a double line", group.id())
+                            .isEqualTo(ends.stream().flatMap(this::siteAround).distinct().count() == 2);
+                }
+            }
+        }
+
+        private Stream<BoxId> siteAround(BoxId id) {
+            Rect box = scene.arrangement().find(id).orElseThrow().bounds();
+            return boxes.stream().filter(site -> site.kind() == Kind.SITE && site.bounds().contains(box)).map(Placed::id);
         }
 
         private boolean isSite(BoxId id) {

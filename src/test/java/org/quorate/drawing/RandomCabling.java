@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /// Writes designs with random hardware. Half of them are cabled within their racks and sites; in the others, cables go anywhere.
-final class RandomCabling {
+public final class RandomCabling {
 
     private static final List<String> NETWORKS = List.of("ring0", "second-ring", "lan", "management", "WWW");
     private static final List<String> PURPOSES = List.of("cluster", "cluster", "service", "management", "storage");
@@ -25,7 +25,7 @@ final class RandomCabling {
         networks = 1 + random.nextInt(NETWORKS.size());
     }
 
-    static String design(long seed) {
+    public static String design(long seed) {
         return new RandomCabling(seed).write();
     }
 

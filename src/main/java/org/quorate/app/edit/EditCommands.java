@@ -59,16 +59,19 @@ public final class EditCommands {
     private final Notices notices;
     private final Predicate<Collection<ElementId>> inSight;
     private final UnaryOperator<Set<ElementId>> drawnInside;
+    private final Supplier<Design> toCopy;
     private final Function<Offer, Optional<String>> paste;
     private final Supplier<Optional<Edit>> link;
     private Optional<Path> file = Optional.empty();
 
     /// @param inSight whether all of these are in sight on the canvas
     /// @param drawnInside what is drawn inside of these there
+    /// @param toCopy  the design with the positions that are shown inside the selection
     /// @param paste   puts what is pasted where the user points, or says why not
     /// @param link    removes the link that is selected there
     public EditCommands(DesignSession session, Selection selection, Dialogs dialogs, Notices notices, Predicate<Collection<ElementId>> inSight,
-                        UnaryOperator<Set<ElementId>> drawnInside, Function<Offer, Optional<String>> paste, Supplier<Optional<Edit>> link) {
+                        UnaryOperator<Set<ElementId>> drawnInside, Supplier<Design> toCopy, Function<Offer, Optional<String>> paste,
+                        Supplier<Optional<Edit>> link) {
         this.paste = paste;
         this.session = session;
         this.selection = selection;
@@ -76,6 +79,7 @@ public final class EditCommands {
         this.notices = notices;
         this.inSight = inSight;
         this.drawnInside = drawnInside;
+        this.toCopy = toCopy;
         this.link = link;
         unpasted = new Unpasted(session, clipboard, dialogs, notices);
     }
@@ -142,7 +146,7 @@ public final class EditCommands {
     }
 
     private void copy() {
-        clipboard.put(session.design(), selection.ids(), drawnInside);
+        clipboard.put(toCopy.get(), selection.ids(), drawnInside);
         unpasted.tell();
     }
 

@@ -40,6 +40,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Site;
 import org.quorate.model.Template;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
@@ -124,7 +125,8 @@ public final class Copying {
                 id -> ids.containsValue(id) || design.topology().elements().contains(id));
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
         List<ElementId> roots = roots(fitting);
-        fitting.diagram().spots().forEach((id, spot) -> Optional.ofNullable(ids.get(id)).ifPresent(copy -> spots.put(copy, roots.contains(id) ? aside(spot) : spot)));
+        boolean isOneSite = roots.size() == 1 && fitting.topology().find(roots.getFirst(), Site.class).isPresent();
+        fitting.diagram().spots().forEach((id, spot) -> Optional.ofNullable(ids.get(id)).ifPresent(copy -> spots.put(copy, roots.contains(id) ? aside(spot, isOneSite) : spot)));
         String label = verb + (roots.size() == 1 ? fitting.topology().find(roots.getFirst()).orElseThrow().name() : Count.of(roots.size(), "object"));
         Edit edit = Edit.put(label, copies).then(Edit.put(label, watching(design, copies, names))).then(Edit.of(label, each -> each.withDiagram(each.diagram().with(spots))));
         return Optional.of(new Offer(label, edit, roots.stream().map(ids::get).toList()));
@@ -257,8 +259,9 @@ public final class Copying {
         return device.isFenceDevice() && FenceAgent.of(device.agent().type()) == FenceAgent.WATCHDOG;
     }
 
-    private static Spot aside(Spot spot) {
-        return spot.withAt(spot.at().map(at -> new Point(at.x() + ASIDE, at.y() + ASIDE)));
+    /// @param isOneSite a single site gets no position, so that the layout puts it beside the others
+    private static Spot aside(Spot spot, boolean isOneSite) {
+        return spot.withAt(spot.at().filter(_ -> !isOneSite).map(at -> new Point(at.x() + ASIDE, at.y() + ASIDE)));
     }
 
     /// those that are in no other one of the clip and belong to none

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
@@ -21,7 +22,10 @@ import org.quorate.layout.cables.LineGaps;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.text.Count;
 
@@ -105,7 +109,8 @@ public final class CableLinks {
                 ElementId to = cable.to().orElseThrow();
                 String caption = "uplink from " + name(cable.from()) + " to " + name(cable.to());
                 yield new Link(line.from().part("uplink " + to), LinkKind.UPLINK, caption, ends,
-                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, Link.End.TRIANGLE), "");
+                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, Link.End.TRIANGLE), "")
+                        .withLook(areInTwoSites(cable.from().element(), to, topology) ? LinkKind.SITES : LinkKind.UPLINK);
             }
             case SITE_LINK -> {
                 String caption = "site link " + name(cable.from()) + " to " + name(cable.to());
@@ -115,6 +120,16 @@ public final class CableLinks {
         };
         List<ElementId> carried = topology.find(cable.from().element(), SiteLink.class).map(SiteLink::networks).orElse(networks);
         return link.asCable(line.kind() == CableLine.Kind.TRUNK ? Token.TRUNK : directory.colours().ofAll(carried), gaps.in(line.points()));
+    }
+
+    /// Whether two switches are in different sites. That is not assumed if the site of one is unknown.
+    public static boolean areInTwoSites(ElementId one, ElementId other, Topology topology) {
+        return Stream.of(one, other).flatMap(id -> siteOf(id, topology).stream()).distinct().count() == 2;
+    }
+
+    private static Optional<Site> siteOf(ElementId device, Topology topology) {
+        Optional<ElementId> place = topology.find(device, Switch.class).flatMap(Switch::place);
+        return topology.find(topology.find(place, Rack.class).flatMap(Rack::site).or(() -> place), Site.class);
     }
 
     private static Link.End end(CableLine line, Link.End atBox) {

@@ -50,6 +50,11 @@ public final class LinkLook {
     /// The size of the sign of a state, and its distance from the port, in world units.
     private static final double SIGN = 14;
     private static final double SIGN_DISTANCE = 14;
+    /// In pixels: the width of a double line below the detailed level, and the space between its two lines.
+    private static final double SMALL_DOUBLE = 4;
+    private static final double STRIPE = 2;
+    /// how much larger the end marks of a double line are
+    private static final double DOUBLE_MARK = 1.5;
 
     private final TextMeasure measure;
 
@@ -132,7 +137,8 @@ public final class LinkLook {
         List<Shape> shapes = new ArrayList<>();
         Ink ink = ink(link);
         // Bundles run through gaps of a few pixels.
-        double px = view.isFull() ? link.kind().px() : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
+        boolean isDouble = link.look() == LinkKind.SITES;
+        double px = view.isFull() ? link.look().px() : isDouble ? SMALL_DOUBLE : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
         Shape.Dash dash = link.state().dash(link.kind().dash());
         double phase = 0;
         int gap = 0;
@@ -152,8 +158,11 @@ public final class LinkLook {
             shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, dash, phase));
             phase += Link.length(from, to) * view.zoom();
         }
+        if (isDouble) {
+            split(shapes, route.subList(1, route.size() - 1), ink, px, view.zoom());
+        }
         if (!INWARD.contains(link.kind()) && (view.isFull() || ALWAYS_MARKED.contains(link.end()) || link.kind() == LinkKind.UPLINK)) {
-            double size = view.isFull() ? 1 : Math.max(1, SMALLEST_MARK * view.unit());
+            double size = (view.isFull() ? 1 : Math.max(1, SMALLEST_MARK * view.unit())) * (isDouble ? DOUBLE_MARK : 1);
             end(link.start(), route.get(1), route.getFirst(), ink, size, shapes);
             end(link.end(), route.get(route.size() - 2), route.getLast(), ink, size, shapes);
         }
@@ -162,6 +171,22 @@ public final class LinkLook {
             end(Link.End.JOINT, route.getLast(), route.get(route.size() - 2), ink, 1, shapes);
         }
         return new Group(link.id(), link.caption(), Group.Layer.LINKS, link.bounds(), shapes);
+    }
+
+    /// Makes a double line of the segments of a wide one, by a stripe along their middle.
+    public static void split(List<Shape> segments, List<Point> corners, Ink ink, double px, double zoom) {
+        List<Shape> stripe = new ArrayList<>();
+        for (Shape shape : segments) {
+            if (shape instanceof Shape.Line line) {
+                stripe.add(new Shape.Line(line.x1(), line.y1(), line.x2(), line.y2(), Token.CANVAS, STRIPE, Shape.Dash.SOLID, 0));
+            }
+        }
+        for (Point corner : corners) {
+            Rect at = new Rect(corner.x(), corner.y(), 0, 0);
+            segments.add(new Shape.Fill(at.grown(px / 2 / zoom), ink));
+            stripe.add(new Shape.Fill(at.grown(STRIPE / 2 / zoom), Token.CANVAS));
+        }
+        segments.addAll(stripe);
     }
 
     private static boolean isPower(Link link) {

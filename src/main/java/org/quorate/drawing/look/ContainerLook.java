@@ -62,7 +62,7 @@ public final class ContainerLook implements Look {
         double right = Math.min(pen.width() - 10, Sizes.TITLE);
         if (folded) {
             right = votes(placed.box(), pen);
-            pen.parts(12, Sizes.HEADER + 13, tally(placed.box()), Font.text(11, Weight.REGULAR), Token.MUTED, pen.width() - 8);
+            pen.parts(12, Sizes.HEADER + 13, tally(placed.box()), Font.text(11, Weight.REGULAR), Token.MUTED, pen.width() - 8 - CardPorts.room(placed));
         }
         double x = names.write(placed, 46, 18.5, Font.text(placed.kind() == Kind.SITE ? 14 : 12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {

@@ -18,9 +18,10 @@ import org.quorate.model.Diagram.Point;
 /// @param states  what the design says there
 /// @param label   on its longest segment; empty: none
 /// @param faint   whether it steps back behind those of what is selected
+/// @param look    the kind whose line it has
 /// @param gaps    where other lines cross it, in the order of its route
 public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Statement states, List<Point> route, End start, End end, String label, boolean faint,
-                   Token ink, List<Point> gaps, CableState state) {
+                   Token ink, List<Point> gaps, CableState state, LinkKind look) {
 
     public Link {
         ends = Set.copyOf(ends);
@@ -29,25 +30,25 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
     }
 
     public Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Statement states, List<Point> route, End start, End end, String label) {
-        this(id, kind, caption, ends, states, route, start, end, label, false, kind.token(), List.of(), CableState.NORMAL);
+        this(id, kind, caption, ends, states, route, start, end, label, false, kind.token(), List.of(), CableState.NORMAL, kind);
     }
 
     public Link withRoute(List<Point> other) {
-        return new Link(id, kind, caption, ends, states, other, start, end, label, faint, ink, gaps, state);
+        return new Link(id, kind, caption, ends, states, other, start, end, label, faint, ink, gaps, state, look);
     }
 
     public Link withFaint(boolean back) {
-        return new Link(id, kind, caption, ends, states, route, start, end, label, back, ink, gaps, state);
+        return new Link(id, kind, caption, ends, states, route, start, end, label, back, ink, gaps, state, look);
     }
 
     public Link asCable(Token colour, List<Point> crossings) {
-        return new Link(id, kind, caption, ends, states, route, start, end, label, faint, colour, crossings, state);
+        return new Link(id, kind, caption, ends, states, route, start, end, label, faint, colour, crossings, state, look);
     }
 
     /// A line that is out loses its colour.
     public Link withState(CableState other) {
         Token colour = other.isOut() ? Token.DIM : ink;
-        return new Link(id, kind, caption + other.suffix(), ends, states, route, start, end, label, faint, colour, gaps, other);
+        return new Link(id, kind, caption + other.suffix(), ends, states, route, start, end, label, faint, colour, gaps, other, look);
     }
 
     /// The same on another route with other crossings.
@@ -55,8 +56,12 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
         return withRoute(other).asCable(ink, crossings);
     }
 
+    public Link withLook(LinkKind other) {
+        return new Link(id, kind, caption, ends, states, route, start, end, label, faint, ink, gaps, state, other);
+    }
+
     public Link withId(BoxId other) {
-        return new Link(other, kind, caption, ends, states, route, start, end, label, faint, ink, gaps, state);
+        return new Link(other, kind, caption, ends, states, route, start, end, label, faint, ink, gaps, state, look);
     }
 
     /// Encloses its route and its end marks.

@@ -25,7 +25,8 @@ public enum LinkKind {
     COLOCATION(Token.COLOC, 2, Dash.SOLID),
     APART(Token.COLOC, 2, new Dash(4, 4)),
     LOCATION(Token.LOCATION, 1, new Dash(2, 3)),
-    SITES(Token.TRUNK, 3, Dash.SOLID),
+    /// a double line; an uplink between two sites has this look too
+    SITES(Token.TRUNK, 6, Dash.SOLID),
     /// from where something ran to where it is started again
     MOVE(Token.RECOVER, 2, Dash.SOLID);
 

@@ -100,7 +100,7 @@ final class LinkCells {
 
     private void edge(Link link, Cells.End source, List<Point> route, Cells.End target) throws XMLStreamException {
         Link.End end = link.kind() == LinkKind.UPLINK ? Link.End.TRIANGLE : link.end();
-        String style = stroke(link.kind(), link.ink()) + arrow("start", link.start()) + arrow("end", end);
+        String style = stroke(link.look(), link.ink()) + arrow("start", link.start()) + arrow("end", end);
         cells.edge("link-" + ++count, Layer.of(link.kind()), link.label(), style, source, route, target);
     }
 

@@ -91,7 +91,7 @@ final class CanvasCommands {
         actions.bind(Command.SELECT_SAME_KIND, Handler.when(this::isSelected, this::selectSameKind));
         actions.bind(Command.SELECT_CONNECTED, Handler.when(this::isSelected, () ->
                 model.selection().set(List.copyOf(Connected.with(design(), model.session().facts(), model.selection().ids())))));
-        actions.bind(Command.DUPLICATE, Handler.when(this::isSelected, () -> Copying.duplicate(design(), model.selection().ids(), model.spared())
+        actions.bind(Command.DUPLICATE, Handler.when(this::isSelected, () -> Copying.duplicate(model.toCopy(), model.selection().ids(), model.spared())
                 .ifPresent(copy -> duplicating.accept(() -> commit(copy)))));
         actions.bind(Command.DUPLICATE_SEVERAL, Handler.when(this::isSelected, view::duplicateSeveral));
         actions.bind(Command.CONNECT, Handler.toggle(model::isConnecting, () -> {

@@ -55,6 +55,7 @@ import org.quorate.finding.Finding;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.AgentName;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 
@@ -285,6 +286,11 @@ public final class CanvasView extends Region implements DesignView {
     void duplicateSeveral() {
         model.catchUp();
         new Insertion(model, choices).duplicateSeveral();
+    }
+
+    /// The design from which the selection is copied.
+    public Design toCopy() {
+        return model.toCopy();
     }
 
     /// The elements that are drawn in the boxes of these, also in folded ones.

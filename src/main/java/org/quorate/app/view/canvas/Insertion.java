@@ -146,7 +146,7 @@ final class Insertion {
     }
 
     void duplicateSeveral() {
-        count("Number of copies", Copying.repetitions(model.picture().design(), model.selection().ids(), model.spared()));
+        count("Number of copies", Copying.repetitions(model.toCopy(), model.selection().ids(), model.spared()));
     }
 
     private void count(String question, List<Repetition> ways) {

@@ -149,6 +149,12 @@ public final class CanvasModel {
         }
     }
 
+    /// The design from which the selection is copied.
+    public Design toCopy() {
+        catchUp();
+        return normal.toCopy(selection().ids());
+    }
+
     /// Stores the shown positions in the design, and shows the design as it will open.
     public void storePositions() {
         catchUp();

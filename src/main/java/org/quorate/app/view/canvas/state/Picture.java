@@ -20,6 +20,7 @@ import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.PreviousPositions;
 import org.quorate.layout.Rect;
+import org.quorate.layout.StoredPositions;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
@@ -88,6 +89,11 @@ public final class Picture {
 
     public Design design() {
         return design;
+    }
+
+    /// The design from which elements are copied: it has the positions that are shown inside of them.
+    public Design toCopy(Collection<ElementId> ids) {
+        return design.withDiagram(StoredPositions.inside(ids, arrangement, design.diagram()));
     }
 
     public Facts facts() {
