@@ -15,9 +15,12 @@ record Corridors(Box place) {
         return tracks == 0 ? 0 : (tracks + 1) * Cabling.TRACK;
     }
 
-    /// Above a single column of contents. Most lines run beside it, so only the trunks that leave the place's switches need a track.
+    /// Above a single column of contents. Most lines run beside it, so only those of the place's own switches need a track.
     double aboveColumn() {
-        return place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() * Cabling.TRACK;
+        List<Cabling> switches = place.children(Kind.SWITCH).map(Box::cabling).toList();
+        int lowest = switches.stream().mapToInt(Cabling::tier).min().orElse(0);
+        int uplinks = switches.stream().filter(device -> device.tier() == lowest).mapToInt(Cabling::linkTracks).sum();
+        return (switches.stream().mapToInt(Cabling::tracks).sum() + uplinks / 2) * Cabling.TRACK;
     }
 
     /// In a single column, the trunks of the place's own switches run straight through the racks that use them.

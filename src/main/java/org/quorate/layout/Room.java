@@ -88,7 +88,8 @@ record Room(double left, double top, double gapX, double gapY) {
         Rect[] trimmed = wanted.stream().map(box -> box.moved(0, down)).toArray(Rect[]::new);
         for (int i = 0; i < trimmed.length; i++) {
             for (int j = 0; j < i; j++) {
-                if (trimmed[i].overlaps(trimmed[j])) {
+                // Trimming a box for one neighbour can leave it touching another.
+                if (wanted.get(i).overlaps(wanted.get(j)) && trimmed[i].grown(Math.min(gapX, gapY)).overlaps(trimmed[j])) {
                     trim(trimmed, i, j);
                 }
             }

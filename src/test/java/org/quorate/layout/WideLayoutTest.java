@@ -159,7 +159,7 @@ class WideLayoutTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {Cabling.MOST_SEPARATE_UPLINKS, Cabling.MOST_SEPARATE_UPLINKS + 1})
+    @ValueSource(ints = {3, Cabling.MOST_SEPARATE_UPLINKS, Cabling.MOST_SEPARATE_UPLINKS + 1})
     void uplinksShareATrunkOnlyBeyondTheLimit(int racks) throws Exception {
         StringBuilder text = new StringBuilder("quorate: 4\ntopology:\n  sites: [{name: hall}]\n");
         text.append("  racks: [{name: rack1..rack%d, site: hall}]\n".formatted(racks));
@@ -173,6 +173,9 @@ class WideLayoutTest {
         List<CableLine> routed = CableRouter.route(List.copyOf(arrangement.boxes()), Cabling.TRACK);
 
         assertThat(routed.size()).isEqualTo(2 * racks);
+        Rect hall = bounds(arrangement, "hall");
+        assertThat(routed.stream().filter(_ -> racks <= Cabling.MOST_SEPARATE_UPLINKS).flatMap(line -> line.points().stream()))
+                .allMatch(corner -> hall.contains(corner.x(), corner.y()));
         assertThat(routed.stream().filter(line -> line.joined().isEmpty()).count()).isEqualTo(lines);
         assertThat(arrangement.show(ElementId.of("hall")).orElseThrow().box().cabling().tracks()).isEqualTo(lines);
     }

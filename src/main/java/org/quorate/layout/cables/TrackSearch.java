@@ -33,6 +33,7 @@ final class TrackSearch {
     private int stepsLeft;
     private int searches;
     private final double greed;
+    private final boolean isQuick;
 
     /// @param end empty: the path ends on a line
     record Path(Door start, List<Crossing> crossings, Optional<Door> end) {}
@@ -46,6 +47,11 @@ final class TrackSearch {
         mostSteps = isQuick ? QUICK_STEPS : MOST_STEPS;
         stepsLeft = isQuick ? QUICK_STEPS_IN_ALL : MOST_STEPS_IN_ALL;
         this.grid = grid;
+        this.isQuick = isQuick;
+    }
+
+    boolean isQuick() {
+        return isQuick;
     }
 
     /// Finds a path to one of some doors, or to a crossing of a line.

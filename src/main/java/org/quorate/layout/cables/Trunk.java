@@ -47,7 +47,12 @@ final class Trunk {
     Optional<CableLine> add(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach, TrackSearch search) {
         places.addAll(grid.placesAround(from));
         List<Door> starts = List.copyOf(approach.keySet());
-        Optional<TrackSearch.Path> path = search.find(number, starts, drawn.isEmpty() ? doors : List.of(), drawn.keySet(), places);
+        List<Door> ends = drawn.isEmpty() ? doors : List.of();
+        Set<BoxId> inner = kind == CableLine.Kind.UPLINK && drawn.isEmpty() && !search.isQuick() ? withoutSurroundings(from) : places;
+        Optional<TrackSearch.Path> path = search.find(number, starts, ends, drawn.keySet(), inner);
+        if (path.isEmpty() && inner.size() < places.size()) {
+            path = search.find(number, starts, ends, drawn.keySet(), places);
+        }
         if (path.isEmpty()) {
             return Optional.empty();
         }
@@ -65,6 +70,15 @@ final class Trunk {
         CableLine line = new CableLine(kind, from, lead, points, Optional.ofNullable(joined));
         occupy(line);
         return Optional.of(line);
+    }
+
+    /// Omits the places around the innermost one that holds both ends. An uplink that left its site would seem to join two sites.
+    private Set<BoxId> withoutSurroundings(BoxId from) {
+        List<BoxId> common = new ArrayList<>(grid.placesAround(from));
+        common.retainAll(grid.placesAround(target.id()));
+        Set<BoxId> inner = new HashSet<>(places);
+        common.stream().skip(1).forEach(inner::remove);
+        return inner;
     }
 
     /// Boxes that the user has placed tightly can leave no free track. The line then passes behind them.

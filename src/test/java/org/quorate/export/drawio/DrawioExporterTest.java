@@ -86,7 +86,7 @@ class DrawioExporterTest {
         assertThat(connections(cells)).contains("q-n1#port1 q-sw-a", "q-n1#port3 q-san-a", "q-n1#port4 q-sw-a", "q-array-b#port1 q-san-b",
                 "q-san-b q-san-a", "q-fibre q-room-a", "q-fibre q-room-b").hasSize(10 + 1 + 4);
         assertThat(cells.get("q-n1#port1").getAttribute("parent")).isEqualTo("q-n1");
-        assertThat(textsIn("q-n2", cells)).contains("ring0", "public", "san", "BMC", "?");
+        assertThat(textsIn("q-n2", cells)).contains("ring0 → sw-b", "public", "san → san-b", "BMC → sw-b", "?");
         assertThat(textsIn("q-sw-a", cells)).contains("ring0", "bmc", "public");
         assertThat(edges(cells)).filteredOn(edge -> edge.getAttribute("source").equals("q-n1#port1")).singleElement()
                 .matches(edge -> edge.getAttribute("style").contains("strokeColor=" + Palette.PRINT.color(Token.NET_BLUE).hex()));
