@@ -121,11 +121,12 @@
     <finalName>quorate</finalName>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <!-- The welcome page opens this sample. -->
+      <!-- The start page and the File menu open these samples. -->
       <resource>
         <directory>samples</directory>
         <targetPath>samples</targetPath>
-        <includes><include>three-roles-of-a-vm.yaml</include></includes>
+        <includes><include>*.yaml</include></includes>
+        <excludes><exclude>three-nodes-by-hand.yaml</exclude></excludes>
       </resource>
     </resources>
     <plugins>

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.scene.control.MenuItem;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.quorate.app.files.DiskWatch;
@@ -14,6 +15,7 @@ import org.quorate.app.files.ImportMemory;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.files.recovery.Autosave;
 import org.quorate.app.files.recovery.RecoveryOffer;
+import org.quorate.app.welcome.Sample;
 import org.quorate.app.widget.control.Typing;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;
@@ -59,6 +61,14 @@ final class WindowFiles implements FileCommands.Watcher {
 
     RecentMenu recentMenu() {
         return start.menu();
+    }
+
+    /// Returns new menu items that open the samples.
+    List<MenuItem> samples() {
+        return Sample.menuItems(design -> {
+            Typing.end(stage.getScene());
+            commands.beginWithSample(design);
+        });
     }
 
     void startWatching() {

@@ -3,6 +3,7 @@ package org.quorate.app;
 import java.util.List;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.scene.Scene;
+import javafx.scene.control.Menu;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -49,7 +50,7 @@ final class WindowScene {
         PresentLayers top = new PresentLayers(parts.stage(), root);
         Presentation presentation = parts.modes().presentation();
         ReadOnlyBooleanProperty hasDesign = parts.area().frame().regionsShownProperty();
-        presentation.bind(top, () -> hasDesign.get() && !compare.isOn());
+        presentation.bind(top, () -> hasDesign.get() && !compare.isOn(), files::samples);
         hasDesign.subscribe(actions::refresh);
         parts.pages().onStartPageProperty().subscribe(presentation::leave);
         compare.listen(presentation::leave);
@@ -70,7 +71,10 @@ final class WindowScene {
 
     private static Menus menus(WindowParts parts, WindowFiles files) {
         Menus menus = new Menus(parts.work().actions());
-        menus.after(Command.OPEN, files.recentMenu());
+        Menu samples = new Menu("Open sample");
+        samples.setId("menu-samples");
+        samples.getItems().addAll(files.samples());
+        menus.after(Command.OPEN, files.recentMenu(), samples);
         menus.after(Command.HELP_COMMANDS, new LessonsMenu(parts.program().attempts().progress(), files::openLesson));
         parts.area().panels().outline().setContextMenu(menus.context(OUTLINE_MENU));
         return menus;

@@ -52,10 +52,19 @@ public final class LegendFoot {
     /// @param scene  that is drawn, whose design is named: nobody is to take the picture for one of the cluster as it stands
     /// @return the drawing with the legend, which is written as large as at 100 % whatever the drawing's zoom
     public static DisplayList under(DisplayList list, Scene scene, Legend legend) {
+        return under(list, scene.design().title().isBlank() ? "Design" : scene.design().title(), scene, legend);
+    }
+
+    /// The same without the design's title, for a slide, which has it already.
+    public static DisplayList untitled(DisplayList list, Scene scene, Legend legend) {
+        return under(list, "", scene, legend);
+    }
+
+    private static DisplayList under(DisplayList list, String title, Scene scene, Legend legend) {
         Design design = scene.design();
         LegendFoot foot = new LegendFoot(list);
         String revision = design.info().revision();
-        foot.heading(design.title().isBlank() ? "Design" : design.title(), (revision.isBlank() ? "" : "revision " + revision + ", ")
+        foot.heading(title, (revision.isBlank() ? "" : "revision " + revision + ", ")
                 + StartState.of(scene.facts()).description().map("as designed, with %s"::formatted)
                         .orElse(design.topology().cluster().validateWith().isPresent()
                                 ? "as designed, after a fresh start; the running cluster may differ" : "as designed"));
@@ -67,10 +76,12 @@ public final class LegendFoot {
     }
 
     private void heading(String title, String remark) {
-        text(title, TITLE, Token.INK);
-        if (!remark.isEmpty()) {
+        if (!title.isEmpty()) {
+            text(title, TITLE, Token.INK);
             x += BESIDE * unit;
-            if (x + FONTS.width(remark, TEXT) * unit > area.right()) {
+        }
+        if (!remark.isEmpty()) {
+            if (x > area.x() && x + FONTS.width(remark, TEXT) * unit > area.right()) {
                 nextRow();
             }
             text(remark, TEXT, Token.MUTED);

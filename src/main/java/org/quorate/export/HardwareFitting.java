@@ -60,7 +60,7 @@ final class HardwareFitting {
 
     private Optional<Group> foot(Optional<Legend> legend) {
         DisplayList nothing = new DisplayList(View.at(1), new Rect(0, 0, area.bounds().width(), 0), List.of());
-        return legend.map(present -> LegendFoot.under(nothing, own, present).groups().getFirst());
+        return legend.map(present -> LegendFoot.untitled(nothing, own, present).groups().getFirst());
     }
 
     FittedPicture fit() {

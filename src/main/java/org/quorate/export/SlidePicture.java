@@ -10,6 +10,7 @@ import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -17,8 +18,9 @@ import org.quorate.model.Design;
 /// Draws a view as a 16:9 slide of 1920 by 1080 pixels, on which no text of the diagram is smaller than 15 pixels.
 ///
 /// @param caption the heading; empty: the design's name
+/// @param moves   what has moved where, for the foot
 /// @param detail  a line for the foot, such as the time of a what-if step
-public record SlidePicture(ViewPicture view, String caption, String detail, boolean frames) implements ViewPicture {
+public record SlidePicture(ViewPicture view, String caption, List<String> moves, String detail, boolean frames) implements ViewPicture {
 
     /// The slide is drawn at 1280 by 720 and enlarged, so that its lines are thicker too.
     private static final double SCALE = 1.5;
@@ -27,6 +29,8 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
     private static final Rect PAGE = new Rect(16, 16, 1248, 688);
     private static final Font HEADING = Font.text(22, Font.Weight.SEMI_BOLD);
     private static final Font LONG_HEADING = Font.text(15, Font.Weight.SEMI_BOLD);
+    private static final Font MOVES = Font.text(17, Font.Weight.SEMI_BOLD);
+    private static final Font MANY_MOVES = Font.text(13, Font.Weight.SEMI_BOLD);
     private static final int MOST_LINES = 3;
     private static final double LINE_SPACING = 1.25;
     private static final double FOOT = 18;
@@ -34,7 +38,12 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
 
     /// Returns options that draw the view of other options as a slide.
     public static ExportOptions options(ExportOptions plain, String caption, String detail, boolean frames) {
-        SlidePicture slide = new SlidePicture(plain.look().view(), caption, detail, frames);
+        return options(plain, caption, List.of(), detail, frames);
+    }
+
+    /// The same for a step of what-if.
+    public static ExportOptions options(ExportOptions plain, String caption, List<String> moves, String detail, boolean frames) {
+        SlidePicture slide = new SlidePicture(plain.look().view(), caption, List.copyOf(moves), detail, frames);
         return plain.withLook(plain.look().withScale(SCALE).withView(slide));
     }
 
@@ -44,7 +53,7 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
         String title = caption.isBlank() ? design.title() : caption;
         Sketch sketch = new Sketch();
         double top = heading(title, sketch) + GAP;
-        Rect room = new Rect(PAGE.x(), top, PAGE.width(), PAGE.bottom() - FOOT - top);
+        Rect room = new Rect(PAGE.x(), top, PAGE.width(), moves(sketch) - top);
         FittedPicture fitted = fit(design, facts, options, new PictureArea(room, LEAST_TEXT, frames));
         if (!fitted.isReadable()) {
             throw new IllegalArgumentException("This view does not fit a slide. Even when it is folded, its names would be missing or "
@@ -62,6 +71,18 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
     @Override
     public FittedPicture fit(Design design, Facts facts, ExportOptions options, PictureArea area) {
         return view.fit(design, facts, options, area);
+    }
+
+    /// Writes the moves above the last line, and returns where the foot begins.
+    private double moves(Sketch sketch) {
+        MoveLines all = new MoveLines(moves, "");
+        Font font = all.lines(MOVES, PAGE.width(), MOST_LINES).size() < MOST_LINES ? MOVES : MANY_MOVES;
+        double y = PAGE.bottom() - FOOT;
+        for (String line : all.lines(font, PAGE.width(), MOST_LINES).reversed()) {
+            sketch.text(PAGE.x(), y - GAP, line, font, Token.RECOVER, PAGE.right());
+            y -= font.size() * LINE_SPACING;
+        }
+        return moves.isEmpty() ? y : y - GAP;
     }
 
     /// Nothing can be collapsed on a slide.

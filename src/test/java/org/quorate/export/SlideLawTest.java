@@ -95,6 +95,26 @@ class SlideLawTest {
         return texts.stream().map(Shape.Text::text).toList();
     }
 
+    @Test
+    void theTitleIsPrintedOnce() throws UnusableFileException, IOException {
+        Design design = DesignText.parse("sample", Files.readString(Path.of("samples/two-node-qdevice.yaml"))).design();
+        for (ViewPicture view : views(Optional.empty())) {
+            ExportOptions plain = ExportOptions.DEFAULT.withLook(ExportOptions.Look.PRINT.withView(view).withLegend(true));
+            for (String caption : List.of("", "A caption")) {
+                assertThat(texts(design, Facts.of(design.topology()), SlidePicture.options(plain, caption, "", true)))
+                        .filteredOn(text -> text.contains(design.title())).hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void theFootNamesEveryMove() throws UnusableFileException {
+        Design design = remoteRacks(1);
+        List<String> moves = IntStream.range(10, 26).mapToObj(number -> "guest" + number + ": node06 → node" + number).toList();
+        ExportOptions slide = SlidePicture.options(ExportOptions.DEFAULT, "node06 fails.", moves, "", true);
+        assertThat(String.join("\n", texts(design, Facts.of(design.topology()), slide))).contains(moves);
+    }
+
     private static List<String> hosts(Design design) {
         return design.topology().all(Host.class).map(Host::name).toList();
     }

@@ -3,7 +3,6 @@ package org.quorate.app.action;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckMenuItem;
@@ -21,15 +20,15 @@ import org.quorate.platform.OperatingSystem;
 public final class Menus {
 
     private final Actions actions;
-    private final Map<Command, Menu> following = new EnumMap<>(Command.class);
+    private final Map<Command, List<Menu>> following = new EnumMap<>(Command.class);
 
     public Menus(Actions actions) {
         this.actions = actions;
     }
 
-    /// Lets a menu follow the entry of a command.
-    public void after(Command command, Menu menu) {
-        following.put(command, menu);
+    /// Lets menus follow the entry of a command.
+    public void after(Command command, Menu... menus) {
+        following.put(command, List.of(menus));
     }
 
     /// All menus, with what is bound.
@@ -68,7 +67,7 @@ public final class Menus {
                 case MenuLayout.Group inner -> menu.getItems().add(menu(inner));
                 case MenuLayout.Item(Command command) -> {
                     actions.find(command).map(Menus::accelerated).ifPresent(menu.getItems()::add);
-                    Optional.ofNullable(following.get(command)).ifPresent(menu.getItems()::add);
+                    menu.getItems().addAll(following.getOrDefault(command, List.of()));
                 }
             }
         }

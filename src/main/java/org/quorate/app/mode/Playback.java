@@ -5,6 +5,11 @@ public interface Playback {
 
     Caption caption();
 
+    /// The caption of a slide, whose reader has not seen the earlier steps.
+    default Caption slideCaption() {
+        return caption();
+    }
+
     /// Whether there is anything to step through.
     boolean hasSteps();
 

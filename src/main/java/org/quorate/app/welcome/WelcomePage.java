@@ -128,7 +128,8 @@ public final class WelcomePage extends ScrollPane {
         HBox.setHgrow(remark, Priority.ALWAYS);
         HBox head = new HBox(16, Labels.of("Start from a template", "welcome-section"), remark, Labels.of("Distribution"), distribution);
         head.setAlignment(Pos.CENTER_LEFT);
-        right.getChildren().addAll(RolesSample.button(choices.begin()), head, templateCards, footer);
+        Button sample = Sample.ROLES.button("a VM as cluster node, managed VM and guest node, beside a remote node", choices.begin());
+        right.getChildren().addAll(sample, head, templateCards, footer);
     }
 
     private Node card(Path file) {

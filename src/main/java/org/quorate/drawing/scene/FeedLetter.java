@@ -27,7 +27,7 @@ public record FeedLetter(String text) {
 
     public void draw(double x, double y, double width, double height, Pen pen) {
         if (isFilled()) {
-            pen.block(x, y, width, height, Token.POWER, text, SIZE, Token.ON_FILL);
+            pen.block(x, y, width, height, Token.POWER, text, SIZE, Token.HOST);
         } else {
             pen.outlined(x, y, width, height, equals(UNKNOWN) ? Token.DIM : Token.POWER, text, SIZE, Token.MUTED);
         }

@@ -58,7 +58,7 @@ final class BoxStates {
         }
         List<Chip> chips = new ArrayList<>(box.isFold() ? ofFold(all) : ofResource(all));
         if (!box.isFold() && !stopped.isEmpty()) {
-            chips.add(Chip.of(stopped.size() + " stopped", Tone.CHANGED));
+            chips.add(Chip.of(stopped.size() + " stopped", Tone.PARTLY_STOPPED));
         }
         String outage = Stream
                 .concat(all.stream(),

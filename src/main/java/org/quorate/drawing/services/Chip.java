@@ -19,7 +19,8 @@ public record Chip(String text, String brief, Tone tone, Optional<String> node) 
     /// Selects the colours and the sign of a chip.
     public enum Tone {
         RUNNING(Token.CHIP, Token.MEMBER), PROMOTED(Token.MEMBER, Token.HOST), STOPPED(Token.FAILED, Token.FAILED_INK),
-        ROOT_CAUSE(Token.WARNING, Token.HOST), CHANGED(Token.WARNING_SOFT, Token.WARNING), FAILED(Token.ERROR_SOFT, Token.ERROR);
+        ROOT_CAUSE(Token.WARNING, Token.HOST), PARTLY_STOPPED(Token.WARNING_SOFT, Token.WARNING),
+        CHANGED(Token.RECOVER_SOFT, Token.RECOVER), FAILED(Token.ERROR_SOFT, Token.ERROR);
 
         private final Token ground;
         private final Token ink;
@@ -38,7 +39,7 @@ public record Chip(String text, String brief, Tone tone, Optional<String> node) 
         return switch (tone) {
             case PROMOTED -> Optional.of(Icon.PROMOTED);
             case ROOT_CAUSE -> Optional.of(Icon.STOPPED);
-            case RUNNING, STOPPED, CHANGED, FAILED -> Optional.empty();
+            case RUNNING, STOPPED, PARTLY_STOPPED, CHANGED, FAILED -> Optional.empty();
         };
     }
 

@@ -56,7 +56,7 @@ public enum Token implements Ink {
     NOTE_LINE(0x94791A, 0xB8A24A, 0xFFE34D),
     // networks: quiet, because strong colours belong to roles and states
     NET_BLUE(0x3F6990, 0x96B2CE, 0xB4CBE4),
-    NET_VIOLET(0x7D5C76, 0xD0A6C4, 0xECC3E4),
+    NET_VIOLET(0x7D5C76, 0xC4A0B6, 0xECC3E4),
     NET_TEAL(0x485F47, 0x78A58C, 0x82AE92),
     NET_ORANGE(0x7A563F, 0xB8957A, 0xBC9B80),
     NET_BROWN(0x69343E, 0xE4B9B3, 0xFBD4CD),

@@ -15,6 +15,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.Spinner;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
@@ -78,6 +79,14 @@ class WelcomePageTest {
         assertThat(facts.topology().all(VirtualMachine.class).map(vm -> facts.nodes().role(vm.id())))
                 .containsExactly(MachineRole.MEMBER, MachineRole.OPAQUE, MachineRole.GUEST);
         assertThat(facts.nodes().all()).anyMatch(node -> node.kind() == org.quorate.analysis.Node.Kind.REMOTE);
+    }
+
+    @Test
+    void eachSampleOfTheMenuOpensUnderItsTitle() {
+        List<MenuItem> items = Sample.menuItems(begun::add);
+        items.forEach(MenuItem::fire);
+
+        assertThat(begun).hasSize(5).extracting(Design::title).isEqualTo(items.stream().map(MenuItem::getText).toList());
     }
 
     @Test

@@ -29,7 +29,8 @@ class PaletteTest {
     static Stream<Arguments> pairs() {
         Stream<Arguments> writing = SURFACES.stream().flatMap(ground -> Stream.of(Arguments.of(Token.INK, ground, 4.5), Arguments.of(Token.MUTED, ground, 4.5)));
         Stream<Arguments> kinds = KINDS.stream().flatMap(kind -> Stream.of(Arguments.of(kind, Token.HOST, 4.5), Arguments.of(kind, Token.VM, 4.5)));
-        Stream<Arguments> letters = Stream.of(Token.MEMBER, Token.POWER, Token.RECOVER).map(ground -> Arguments.of(Token.ON_FILL, ground, 4.5));
+        Stream<Arguments> letters = Stream.of(Token.MEMBER, Token.POWER, Token.RECOVER)
+                .flatMap(ground -> Stream.of(Arguments.of(Token.ON_FILL, ground, 4.5), Arguments.of(Token.HOST, ground, 4.5)));
         Stream<Arguments> networks = NETWORKS.stream().flatMap(network -> Stream.of(Token.HOST, Token.RACK, Token.SITE, Token.CANVAS)
                 .map(ground -> Arguments.of(network, ground, 4.5)));
         Stream<Arguments> soft = Stream.of(Arguments.of(Token.MEMBER, Token.MEMBER_SOFT, 4.5), Arguments.of(Token.GUEST, Token.GUEST_SOFT, 4.5),

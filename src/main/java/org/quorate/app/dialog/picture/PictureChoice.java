@@ -89,12 +89,6 @@ final class PictureChoice extends GridPane {
         return selected.getValue() == Content.WHOLE;
     }
 
-    /// Proposes a slide, which needs its room for the diagram.
-    void proposeSlide() {
-        slide.setSelected(true);
-        legend.setSelected(false);
-    }
-
     boolean isSlide() {
         return slide.isSelected() && format().hasSize();
     }

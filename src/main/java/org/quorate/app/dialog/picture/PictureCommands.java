@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.image.Image;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
@@ -59,12 +60,33 @@ public final class PictureCommands {
     }
 
     public void bind(Actions actions) {
-        actions.bind(Command.EXPORT_PICTURE, this::ask);
+        actions.bind(Command.EXPORT_PICTURE, () -> {
+            if (shown.presentation().isOn()) {
+                saveSlide();
+            } else {
+                ask();
+            }
+        });
         actions.bind(Command.COPY_PICTURE, this::copy);
     }
 
     private List<ElementId> selected() {
         return List.copyOf(selection.ids());
+    }
+
+    /// A presentation is its own preview, so only the file is asked for. Its extension selects the format.
+    private void saveSlide() {
+        Look look = Look.PRINT.withOverlay(shown.overlay().get(), shown.findings().get()).withSeen(session.facts().observed())
+                .withView(shown.view().get()).withLegend(false);
+        Caption caption = shown.presentation().slideCaption();
+        ExportOptions options =
+                SlidePicture.options(ExportOptions.DEFAULT.withLook(look), caption.text(), caption.moves(), caption.detail(),
+                        shown.presentation().framesStep());
+        List<PictureFormat> formats = Stream.of(PictureFormat.values()).filter(PictureFormat::hasSize).toList();
+        dialogs.exportFile("Save slide", store.nameBeside("." + PictureFormat.PNG.extension()),
+                formats.stream().map(PictureFormat::fileKind).toList(), store.folder())
+                .ifPresent(file -> write(file, formats.stream().filter(format -> format.names(file)).findFirst().orElse(PictureFormat.PNG),
+                        options));
     }
 
     private void ask() {
@@ -74,9 +96,6 @@ public final class PictureCommands {
         Presentation presentation = shown.presentation();
         if (presentation.framesStep()) {
             choice.offerAffected();
-        }
-        if (presentation.isOn()) {
-            choice.proposeSlide();
         }
         // Playback may go on behind the dialog.
         ViewPicture view = shown.view().get();
@@ -91,7 +110,7 @@ public final class PictureCommands {
             PictureFormat format = choice.format();
             ExportOptions options = options(choice, view, caption);
             dialogs.exportFile("Save picture", store.nameBeside("." + format.extension()),
-                    List.of(new Dialogs.FileKind(format.title(), List.of("*." + format.extension()))),
+                    List.of(format.fileKind()),
                     store.folder()).ifPresent(file -> write(file, format, options));
         }
     }
@@ -100,7 +119,7 @@ public final class PictureCommands {
         ExportOptions chosen = choice.options(selected(), shown.findings().get());
         ExportOptions plain = chosen.withLook(chosen.look().withSeen(session.facts().observed()).withView(view));
         boolean frames = shown.presentation().frames() && !choice.isWhole();
-        return choice.isSlide() ? SlidePicture.options(plain, caption.text(), caption.detail(), frames) : plain;
+        return choice.isSlide() ? SlidePicture.options(plain, caption.text(), caption.moves(), caption.detail(), frames) : plain;
     }
 
     private void say(String message) {

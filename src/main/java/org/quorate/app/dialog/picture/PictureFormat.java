@@ -1,7 +1,10 @@
 package org.quorate.app.dialog.picture;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import org.quorate.app.dialog.Dialogs;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.drawio.DrawioExporter;
 import org.quorate.export.picture.Picture;
@@ -29,6 +32,15 @@ enum PictureFormat {
     /// of its files, without the dot
     String extension() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    Dialogs.FileKind fileKind() {
+        return new Dialogs.FileKind(title, List.of("*." + extension()));
+    }
+
+    /// Whether a file has its extension.
+    boolean names(Path file) {
+        return file.toString().toLowerCase(Locale.ROOT).endsWith("." + extension());
     }
 
     /// Whether it is drawn for one size; an editor zooms by itself.

@@ -9,6 +9,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.mode.Caption;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 
@@ -18,17 +19,22 @@ final class CaptionBar extends Region {
     private static final double PADDING = 16;
     private static final double LEAST_FONT = 13;
     private static final double LARGEST_SHARE = 0.19;
+    private static final double MOVES_SHARE = 0.85;
     private static final double DETAIL_SHARE = 0.66;
     private static final double LINE_SPACING = 1.25;
+    private static final double RESERVE = 4;
 
     private final Label text = Labels.wrapped("", "strong");
+    private final Label moves = Labels.wrapped("", "strong");
     private final Label detail = Labels.wrapped("", "muted");
     private final VBox buttons = new VBox();
+    private Caption shown = Caption.NONE;
 
     /// @param rows of buttons
     CaptionBar(List<List<Node>> rows) {
         setId("present-bar");
         text.setId("present-caption");
+        moves.setId("present-moves");
         detail.setId("present-detail");
         buttons.setId("present-buttons");
         for (List<Node> row : rows) {
@@ -36,14 +42,15 @@ final class CaptionBar extends Region {
             line.getStyleClass().add("timeline-head");
             buttons.getChildren().add(line);
         }
-        getChildren().addAll(text, detail, buttons);
+        getChildren().addAll(text, moves, detail, buttons);
     }
 
     Caption caption() {
-        return new Caption(text.getText(), detail.getText());
+        return shown;
     }
 
     void show(Caption caption) {
+        shown = caption;
         text.setText(caption.text());
         detail.setText(caption.detail());
         requestLayout();
@@ -56,24 +63,45 @@ final class CaptionBar extends Region {
         double width = Math.max(1, getWidth() - buttonsWidth - 3 * PADDING);
         double room = getHeight() - PADDING / 2;
         double size = Math.floor(getHeight() * LARGEST_SHARE);
-        while (size > LEAST_FONT && height(text, size, width) + height(detail, detailSize(size), width) > room) {
+        while (size > LEAST_FONT && neededHeight(size, width) > room) {
             size--;
         }
-        double detailHeight = Math.min(height(detail, detailSize(size), width), room * 2 / 3);
+        double detailSize = scaled(size, DETAIL_SHARE);
+        double movesSize = scaled(size, MOVES_SHARE);
+        double detailHeight = Math.min(height(detail, detailSize, width), room * 2 / 3);
         double textHeight = Math.min(height(text, size, width), room - detailHeight);
-        double top = Math.rint((getHeight() - textHeight - detailHeight) / 2);
+        List<String> lines = moveLines(movesSize, width, (int) ((room - detailHeight - textHeight - RESERVE) / (movesSize * LINE_SPACING)));
+        moves.setText(String.join("\n", lines));
+        double movesHeight = height(lines.size(), movesSize);
+        double top = Math.rint((getHeight() - textHeight - movesHeight - detailHeight) / 2);
         place(text, size, new Rect(PADDING, top, width, textHeight));
-        place(detail, detailSize(size), new Rect(PADDING, top + textHeight, width, detailHeight));
+        place(moves, movesSize, new Rect(PADDING, top + textHeight, width, movesHeight));
+        place(detail, detailSize, new Rect(PADDING, top + textHeight + movesHeight, width, detailHeight));
     }
 
-    private static double detailSize(double size) {
-        return Math.max(LEAST_FONT, Math.rint(size * DETAIL_SHARE));
+    private double neededHeight(double size, double width) {
+        double movesSize = scaled(size, MOVES_SHARE);
+        // One line more than the bar has shows that the moves do not fit.
+        int lines = moveLines(movesSize, width, (int) (getHeight() / movesSize) + 1).size();
+        return height(text, size, width) + height(lines, movesSize) + height(detail, scaled(size, DETAIL_SHARE), width);
+    }
+
+    private List<String> moveLines(double size, double width, int most) {
+        return new MoveLines(shown.moves(), "").lines(Font.text(size, Font.Weight.SEMI_BOLD), width - size, most);
+    }
+
+    private static double scaled(double size, double share) {
+        return Math.max(LEAST_FONT, Math.rint(size * share));
+    }
+
+    private static double height(int lines, double size) {
+        return lines == 0 ? 0 : Math.ceil(lines * size * LINE_SPACING) + RESERVE;
     }
 
     /// Measures with a reserve, because JavaFX may break a line earlier.
     private static double height(Label label, double size, double width) {
         int lines = Sketch.wrapped(label.getText(), Font.text(size, Font.Weight.SEMI_BOLD), width - size).size();
-        return label.getText().isEmpty() ? 0 : Math.ceil(lines * size * LINE_SPACING) + 4;
+        return label.getText().isEmpty() ? 0 : height(lines, size);
     }
 
     private static void place(Label label, double size, Rect bounds) {

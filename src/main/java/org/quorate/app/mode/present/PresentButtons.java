@@ -26,10 +26,11 @@ final class PresentButtons {
     private final Button scenarios;
     private final Button frame;
     private final Button picture;
+    private final Button samples;
     private final Button leave;
     private final ContextMenu menu = new ContextMenu();
 
-    PresentButtons(Presentation presentation, Actions actions) {
+    PresentButtons(Presentation presentation, Actions actions, List<MenuItem> sampleItems) {
         this.presentation = presentation;
         this.actions = actions;
         play = steering("play", Command.WHAT_IF_PLAY, "F5", Playback::playOrPause);
@@ -47,11 +48,12 @@ final class PresentButtons {
                 () -> actions.run(Command.EXPORT_PICTURE));
         picture.setText("Slide…");
         picture.getStyleClass().remove("icon-button");
+        samples = button("samples", "mdi2f-folder-open-outline", "Open a sample", () -> showSamples(sampleItems));
         leave = button("leave", "mdi2c-close", "Leave  Esc", presentation::leave);
     }
 
     List<List<Node>> rows() {
-        return List.of(playback, List.of(whatIf, scenarios, frame, picture, leave));
+        return List.of(playback, List.of(whatIf, scenarios, frame, picture, samples, leave));
     }
 
     void refresh(Optional<Playback> steps) {
@@ -60,6 +62,11 @@ final class PresentButtons {
         whatIf.setDisable(!actions.get(Command.WHAT_IF_MODE).enabledProperty().get());
         scenarios.setDisable(whatIf.isDisable() || presentation.scenarios().isEmpty());
         picture.setDisable(!actions.get(Command.EXPORT_PICTURE).enabledProperty().get());
+    }
+
+    private void showSamples(List<MenuItem> items) {
+        menu.getItems().setAll(items);
+        menu.show(samples, Side.TOP, 0, 0);
     }
 
     private void showScenarios() {

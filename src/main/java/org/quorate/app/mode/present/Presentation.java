@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.event.EventHandler;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -42,7 +43,7 @@ import org.quorate.model.Scenario;
 public final class Presentation {
 
     private static final double BAR_SHARE = 0.19;
-    private static final String HELP = "Click an object, or type its name, to explain it. Enter fails it. Esc leaves.";
+    private static final String HELP = "Press Right, click an object or type its name to explain it. Enter fails it. Esc leaves.";
     private static final Set<Command> ALLOWED = EnumSet.of(Command.PRESENT, Command.VIEW_HARDWARE, Command.VIEW_CLUSTER,
             Command.VIEW_SERVICES, Command.VIEW_GOALS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION, Command.EXPORT_PICTURE,
             Command.COPY_PICTURE, Command.FULL_SCREEN, Command.OPEN, Command.QUIT);
@@ -88,12 +89,13 @@ public final class Presentation {
     }
 
     /// @param isPossible whether the window shows a design
-    public void bind(PresentLayers layers, BooleanSupplier isPossible) {
+    /// @param samples    creates the menu items that open another design
+    public void bind(PresentLayers layers, BooleanSupplier isPossible, Supplier<List<MenuItem>> samples) {
         actions.bind(Command.PRESENT, Handler.when(() -> isOn() || isPossible.getAsBoolean(), () -> {
             if (isOn()) {
                 leave();
             } else {
-                enter(layers);
+                enter(layers, samples.get());
             }
         }));
     }
@@ -119,14 +121,14 @@ public final class Presentation {
 
     /// Returns the words for a slide of what the window shows.
     public Caption slideCaption() {
-        Optional<Caption> ofStep = playback().filter(Playback::hasSteps).map(Playback::caption);
+        Optional<Caption> ofStep = playback().filter(Playback::hasSteps).map(Playback::slideCaption);
         return ofStep.or(() -> shown().flatMap(PresentedPicture::explanation)).orElse(Caption.NONE);
     }
 
     /// Shows a message in the place of the caption's detail, until something changes.
     public void say(String message) {
         if (screen != null) {
-            screen.bar().show(new Caption(screen.bar().caption().text(), message));
+            screen.bar().show(screen.bar().caption().withDetail(message));
         }
     }
 
@@ -135,9 +137,9 @@ public final class Presentation {
         restoreZoom = host.canvas()::fitNext;
     }
 
-    private void enter(PresentLayers layers) {
+    private void enter(PresentLayers layers, List<MenuItem> samples) {
         DiagramSurface diagram = new DiagramSurface(host.themes());
-        PresentButtons buttons = new PresentButtons(this, actions);
+        PresentButtons buttons = new PresentButtons(this, actions, samples);
         CaptionBar bar = new CaptionBar(buttons.rows());
         BorderPane page = new BorderPane(diagram, null, null, bar, null);
         page.setId("present");
@@ -282,6 +284,6 @@ public final class Presentation {
             details.add("This view is too large for the screen. Type a name to frame that object.");
         }
         details.removeIf(String::isEmpty);
-        return new Caption(caption.text(), String.join(" ", details));
+        return caption.withDetail(String.join(" ", details));
     }
 }

@@ -1,10 +1,14 @@
 package org.quorate.app.mode.present;
 
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
 import org.quorate.app.mode.Caption;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.FittedPicture;
@@ -15,6 +19,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;
 
 /// The diagram of a presentation, computed in the background.
@@ -55,11 +60,17 @@ record PresentedPicture(FittedPicture fitted, List<Rect> marked, List<ElementId>
         return picture.targets().stream().filter(target -> target.id().element().filter(objects::contains).isPresent()).toList();
     }
 
-    /// Returns the named machines, or all named objects if the picture has no machine.
+    /// Returns one VM of each role, because those are hardest to tell apart, and then the named machines. A picture without a machine
+    /// has its named objects.
     private static List<ElementId> stops(FittedPicture picture, Facts facts) {
+        Map<MachineRole, ElementId> examples = new EnumMap<>(MachineRole.class);
+        for (Target target : picture.targets()) {
+            facts.topology().find(target.id().element(), VirtualMachine.class)
+                    .ifPresent(vm -> examples.putIfAbsent(facts.nodes().role(vm.id()), vm.id()));
+        }
         List<ElementId> named =
                 picture.targets().stream().filter(Target::isNamed).flatMap(target -> target.id().element().stream()).distinct().toList();
         List<ElementId> machines = named.stream().filter(id -> facts.topology().find(id, Machine.class).isPresent()).toList();
-        return machines.isEmpty() ? named : machines;
+        return Stream.concat(examples.values().stream(), (machines.isEmpty() ? named : machines).stream()).distinct().toList();
     }
 }

@@ -17,7 +17,8 @@ import org.quorate.simulate.goal.GoalMatrix;
 /// The scenarios and assumptions below the matrix.
 final class GoalsFooter extends HBox {
 
-    private static final double HIGHEST_LIST = 72;
+    /// A long list keeps this height, and also takes what the matrix leaves.
+    private static final double LEAST_LIST = 72;
 
     private final GoalDetails details;
     private final Runnable addData;
@@ -54,10 +55,11 @@ final class GoalsFooter extends HBox {
         add.setVisible(details.hasMissingData(matrix));
         String text = sentences.isEmpty() ? "None" : String.join("\n", sentences);
         ScrollPane list = GoalControls.scrolling(Labels.wrapped(text));
-        list.setPrefHeight(Math.min(HIGHEST_LIST, 18 + 24 * sentences.size()));
+        list.setPrefHeight(Math.min(LEAST_LIST, 18 + 24 * sentences.size()));
         list.setFocusTraversable(!sentences.isEmpty());
         list.setAccessibleText(text);
         VBox box = new VBox(6, GoalControls.withLink(Labels.of("Assumptions", "goal-section"), add), list);
+        VBox.setVgrow(list, Priority.ALWAYS);
         setHgrow(box, Priority.ALWAYS);
         return box;
     }

@@ -65,6 +65,7 @@ final class GoalsPage extends BorderPane {
         HBox below = new HBox(16, note, restarts);
         below.setMinHeight(USE_PREF_SIZE);
         VBox main = new VBox(header, grid, below, footer);
+        VBox.setVgrow(footer, Priority.ALWAYS);
         main.setId("goals-main");
         main.setMinSize(0, 0);
         ScrollPane side = GoalControls.scrolling(details);

@@ -177,8 +177,18 @@ final class RecoverySteps {
         };
         long delay = order.startDelay(one);
         return new TimelineStep(one.primitive().isRemoteConnection() ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
-                end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> words(lane, all, delay),
+                end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> withChange(words(lane, all, delay), lane, all, order),
                 all.stream().anyMatch(order::awaitsUnmeasuredDatabase));
+    }
+
+    /// The connection to a remote node is no move: the node stays where it is.
+    private static Words withChange(Words words, Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
+        return all.getFirst().primitive().isRemoteConnection() ? words : switch (all.getFirst().deed()) {
+            case START -> words.withChange(StepChange.ofStarts(all, lane.subject() == Subject.SERVICES ? "resource" : "VM"));
+            case MIGRATE -> words.withChange(StepChange.ofMigrations(all));
+            case PROMOTE -> words.withChange(StepChange.ofPromotions(all, order.actions(), words.text()));
+            case DEMOTE, STOP, BOOT -> words;
+        };
     }
 
     private Words words(Lane lane, List<RecoveryAction> all, long delay) {

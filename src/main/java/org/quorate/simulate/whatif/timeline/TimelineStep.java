@@ -23,14 +23,19 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     /// @param text      what has happened by then, as a sentence
     /// @param origin    where the time comes from; empty: it takes none
     /// @param milestone its line in a short timeline, without a full stop; empty: it is a detail
-    public record Words(String label, String text, String origin, Optional<String> milestone) {
+    /// @param change    what a caption says
+    public record Words(String label, String text, String origin, Optional<String> milestone, StepChange change) {
 
         Words(String label, String text, String origin) {
-            this(label, text, origin, Optional.empty());
+            this(label, text, origin, Optional.empty(), new StepChange(List.of(), text));
         }
 
         Words withMilestone(String line) {
-            return new Words(label, text, origin, Optional.of(line));
+            return new Words(label, text, origin, Optional.of(line), change);
+        }
+
+        Words withChange(StepChange told) {
+            return new Words(label, text, origin, milestone, told);
         }
     }
 
@@ -63,6 +68,10 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
 
     public String text() {
         return words.get().text();
+    }
+
+    public StepChange change() {
+        return words.get().change();
     }
 
     public String origin() {

@@ -122,23 +122,24 @@ class PresentationTest {
         return ((Text) window.lookup(label).queryAs(Label.class).lookup(".text")).getText();
     }
 
-    /// Explains the roles of a VM, simulates a host failure in the reference deployment, and saves a slide.
+    /// Explains the roles of a VM, simulates a host failure in the reference deployment, and saves a slide. With the click
+    /// that opens the first sample, these are 12 actions.
     @Test
     void aLectureFitsAProjector() throws Exception {
         open(ROLES);
         presentOnAProjector();
 
-        click("node3");
+        press(KeyCode.RIGHT);
         assertThat(caption()).contains("Cluster node in a VM on kvm1: has a vote", "does not start, stop or move this VM", "Level 1")
                 .contains("Level 2: fence-kvm1.").doesNotContain("only if");
         assertThat(texts()).extracting(Shape.Text::text).anyMatch(text -> text.contains("not in the cluster"));
-        click("mail");
-        assertThat(caption()).contains("has no vote and is no node", "vm-mail");
-        click("shop");
+        press(KeyCode.RIGHT);
         assertThat(caption()).contains("Guest node on", "has no vote", "by stopping its VM");
+        press(KeyCode.RIGHT);
+        assertThat(caption()).contains("has no vote and is no node", "vm-mail");
 
-        window.dialogs().willOpen(REFERENCE.toAbsolutePath());
-        window.run(Command.OPEN);
+        window.fire("#present-samples");
+        window.clickOn("16 cluster nodes, 64 guest nodes, 64 services");
         Frames.until(() -> window.design().topology().all(Host.class).count() == 16);
         settle();
         assertReadable("node01", "node16");
@@ -147,6 +148,7 @@ class PresentationTest {
         assertThat(caption()).contains("Host node05 fails.", "Step 1 of");
         press(KeyCode.END);
         assertThat(caption()).contains("If host node05 fails, 4 services are down", "Showing 5 of 16 hosts.");
+        assertThat(painted("#present-moves")).contains("guest05: node05 → node06", "guest53: node05 → node09");
         assertReadable("node05", "node06", "node09", "guest05", "guest21", "guest37", "guest53", "web05", "db53");
         assertThat(window.lookup("#present-export-picture").queryButton().getText()).isEqualTo("Slide…");
         assertThat(diagram().getWidth() * diagram().getHeight()).isGreaterThan(0.75 * 1280 * 720);
@@ -155,7 +157,6 @@ class PresentationTest {
         }
 
         Path slide = window.home().resolve("slide.png");
-        window.dialogs().willAnswer("Save…");
         window.dialogs().willChoose(slide);
         window.fire("#present-export-picture");
         Frames.until(() -> Files.exists(slide) && caption().contains("slide.png was saved."));
@@ -169,6 +170,8 @@ class PresentationTest {
         presentOnAProjector();
 
         press(KeyCode.PAGE_DOWN);
+        assertThat(caption()).startsWith("node3 · Cluster node in a VM");
+        click("node1");
         assertThat(caption()).startsWith("node1 · Cluster node");
         press(KeyCode.ENTER, KeyCode.PAGE_DOWN, KeyCode.SPACE, KeyCode.RIGHT, KeyCode.PAGE_UP);
         assertThat(caption()).contains("Step 3 of");

@@ -142,7 +142,7 @@ class WhatIfBarsTest {
         robot.press(KeyCode.HOME).release(KeyCode.HOME);
         assertThat(text(robot, "#timeline-words")).isEqualTo("rack-b fails.");
         for (int i = 0; i < playthrough.moments().size(); i++) {
-            assertThat(lanes.getAccessibleText()).contains(playthrough.moments().get(i).step().text());
+            assertThat(lanes.getAccessibleText()).contains(playthrough.moments().get(i).step().change().sentence());
             robot.press(KeyCode.RIGHT).release(KeyCode.RIGHT);
         }
         robot.press(KeyCode.LEFT).release(KeyCode.LEFT);
@@ -227,16 +227,20 @@ class WhatIfBarsTest {
         play(robot, List.of(List.of("rack-b"), List.of("rack-a")));
         ScrollPane scroll = robot.lookup("#timeline-lanes .scroll-pane").queryAs(ScrollPane.class);
         assertThat(scroll.getContent().getLayoutBounds().getHeight()).isGreaterThan(scroll.getHeight());
-        assertThat(scroll.getHeight() % 21).isZero();
+        assertThat(scroll.getHeight() % 19).isZero();
+        Frames.after(() -> scroll.setVvalue(0.37));
+        Frames.pass();
+        double hidden = scroll.localToScene(0, 0).getY() - scroll.getContent().localToScene(0, 0).getY();
+        assertThat(Math.IEEEremainder(hidden, 19)).as("the lanes scroll by whole lines").isBetween(-1.0, 1.0);
     }
 
     @Test
     void aNarrowTimelineGivesTheSentenceItsWholeWidth(FxRobot robot) throws Exception {
-        Frames.after(() -> stage.setWidth(860));
+        Frames.after(() -> stage.setWidth(700));
         Label words = robot.lookup("#timeline-words").queryAs(Label.class);
         Frames.until(() -> words.localToScene(0, 0).getX() < 30);
         Frames.after(() -> stage.setWidth(1200));
-        Frames.until(() -> words.localToScene(0, 0).getX() > 200);
+        Frames.until(() -> words.localToScene(0, 0).getX() > 150);
     }
 
     @Test

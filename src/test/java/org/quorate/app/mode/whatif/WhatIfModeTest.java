@@ -36,7 +36,8 @@ class WhatIfModeTest {
         window.run(Command.WHAT_IF_MODE);
         window.run(Command.PANEL_STATUS);
         assertThat(window.lookup("#tab-status").queryAs(ToggleButton.class).isSelected()).isTrue();
-        assertThat(window.lookup("#timeline").tryQuery()).isPresent();
+        assertThat(window.lookup("#timeline").query().getLayoutBounds().getHeight()).as("the diagram needs the height").isBetween(100.0,
+                170.0);
 
         window.run(Command.PANEL_INSPECTOR);
 

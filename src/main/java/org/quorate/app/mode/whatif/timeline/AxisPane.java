@@ -12,7 +12,7 @@ import org.quorate.drawing.state.StandingsReading;
 /// The axis with its times, a mark for each step, and the head of the playhead.
 final class AxisPane extends Region {
 
-    static final double HEIGHT = 24;
+    static final double HEIGHT = 20;
     private static final double HANDLE = 12;
     private static final double MARK = 5;
 

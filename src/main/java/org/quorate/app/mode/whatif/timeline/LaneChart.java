@@ -25,11 +25,6 @@ record LaneChart(List<Row> rows, List<Long> borders, long last) {
     /// @param moment by its place in the list
     /// @param end    in ms after the first events; open ones end with their instant, the last ones with the axis
     record Bar(int moment, long begin, long end, TimelineStep step) {
-
-        /// Whether it takes time, or lasts.
-        boolean isLong() {
-            return end > begin;
-        }
     }
 
     static LaneChart of(List<Playthrough.Moment> moments) {

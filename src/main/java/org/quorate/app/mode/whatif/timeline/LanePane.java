@@ -49,14 +49,33 @@ final class LanePane extends Region {
         requestLayout();
     }
 
-    /// The first lane that has a step at the moment.
-    int row(int moment) {
-        for (int i = 0; i < rows.size(); i++) {
-            if (rows.get(i).holds(moment)) {
-                return i;
+    /// The upper and lower edge of a lane.
+    record Extent(double top, double bottom) {
+    }
+
+    /// Of the first lane that has a step at the moment.
+    Extent extent(int moment) {
+        double top = 0;
+        for (LaneRow row : rows) {
+            if (row.holds(moment)) {
+                return new Extent(top, top + row.height());
             }
+            top += row.height();
         }
-        return 0;
+        return new Extent(0, 0);
+    }
+
+    /// Finds the places of all labels, on which the height depends.
+    void arrange(TimeAxis scale, double width) {
+        double before = height();
+        rows.forEach(row -> row.arrange(scale, width));
+        if (height() != before) {
+            requestLayout();
+        }
+    }
+
+    double height() {
+        return rows.stream().mapToDouble(LaneRow::height).sum();
     }
 
     /// The room that the names need.
@@ -77,7 +96,7 @@ final class LanePane extends Region {
 
     @Override
     protected double computePrefHeight(double width) {
-        return rows.size() * LaneRow.HEIGHT;
+        return height();
     }
 
     /// What has no room scrolls.
@@ -92,7 +111,7 @@ final class LanePane extends Region {
         if (scale == null) {
             return;
         }
-        double height = Math.max(getHeight(), rows.size() * LaneRow.HEIGHT);
+        double height = Math.max(getHeight(), height());
         long[] times = scale.lines();
         for (int i = 0; i < lines.size(); i++) {
             stand(lines.get(i), left + scale.x(times[i]), 1, height);
@@ -100,8 +119,10 @@ final class LanePane extends Region {
         for (int i = 0; i < borderLines.size(); i++) {
             stand(borderLines.get(i), left + scale.x(borders.get(i)), 1, height);
         }
-        for (int i = 0; i < rows.size(); i++) {
-            rows.get(i).place(i * LaneRow.HEIGHT, left, scale, getWidth());
+        double top = 0;
+        for (LaneRow row : rows) {
+            row.place(top, left);
+            top += row.height();
         }
         playhead.setVisible(!rows.isEmpty());
         stand(playhead, left + scale.x(time) - 1, 2, height);

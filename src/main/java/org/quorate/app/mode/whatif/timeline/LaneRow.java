@@ -19,8 +19,9 @@ import org.quorate.text.Identifiers;
 /// What is seen of a lane: its name, a bar for each step, and words in or beside them.
 final class LaneRow {
 
-    static final double HEIGHT = 21;
-    private static final double BAR = 16;
+    /// of one line
+    static final double HEIGHT = 19;
+    private static final double BAR = 15;
     private static final double THINNEST = 2;
     private static final double NAME_GAP = 10;
     private static final PseudoClass NOW = PseudoClass.getPseudoClass("now");
@@ -31,6 +32,8 @@ final class LaneRow {
     private final Label shortName;
     private final List<Region> bars = new ArrayList<>();
     private final List<Label> words = new ArrayList<>();
+    private List<WordPlaces.Span> spans = List.of();
+    private List<WordPlaces.Place> places = List.of();
 
     /// @param look at a moment
     LaneRow(LaneChart.Row row, List<Playthrough.Moment> moments, IntConsumer look) {
@@ -42,7 +45,7 @@ final class LaneRow {
             String ending = "ending-" + Identifiers.of(bar.step().ending());
             Region box = new Region();
             box.getStyleClass().setAll("timeline-bar", style, ending);
-            Label word = new Label(word(bar));
+            Label word = new Label(bar.step().label());
             word.getStyleClass().setAll("label", "timeline-word", ending);
             Playthrough.Moment moment = moments.get(bar.moment());
             box.setAccessibleRole(AccessibleRole.BUTTON);
@@ -62,10 +65,9 @@ final class LaneRow {
         }
     }
 
-    /// Counting and planning take no time to speak of. Their words stand wherever there is room, so they say when it is.
-    private static String word(Bar bar) {
-        boolean brief = bar.step().kind() == TimelineStep.Kind.QUORUM || bar.step().kind() == TimelineStep.Kind.PLAN;
-        return bar.step().label() + (brief && bar.step().ending() == TimelineStep.Ending.DONE ? " at " + StandingsReading.clock(bar.end()) : "");
+    /// Keeping quorum and planning happen after each event.
+    private static boolean isRoutine(TimelineStep step) {
+        return (step.kind() == TimelineStep.Kind.QUORUM || step.kind() == TimelineStep.Kind.PLAN) && step.ending() == TimelineStep.Ending.DONE;
     }
 
     private static Label name(String text) {
@@ -106,8 +108,26 @@ final class LaneRow {
         }
     }
 
-    /// @param right where words must end
-    void place(double y, double left, TimeAxis axis, double right) {
+    /// Finds the places of the bars and their labels.
+    ///
+    /// @param width where labels must end
+    void arrange(TimeAxis axis, double width) {
+        List<WordPlaces.Span> all = new ArrayList<>();
+        for (int i = 0; i < bars.size(); i++) {
+            Bar bar = row.bars().get(i);
+            double from = Math.round(axis.x(bar.begin()));
+            double to = Math.max(from + THINNEST, Math.round(axis.x(Math.min(bar.end(), axis.length()))) - 1);
+            all.add(new WordPlaces.Span(from, to, words.get(i).prefWidth(-1), isRoutine(bar.step())));
+        }
+        spans = all;
+        places = WordPlaces.of(all, width);
+    }
+
+    double height() {
+        return WordPlaces.lines(places) * HEIGHT;
+    }
+
+    void place(double y, double left) {
         boolean full = name.prefWidth(-1) + NAME_GAP <= left;
         name.setVisible(full);
         shortName.setVisible(!full);
@@ -115,26 +135,16 @@ final class LaneRow {
         double width = Math.min(left - NAME_GAP, shown.prefWidth(-1));
         double height = shown.prefHeight(-1);
         shown.resizeRelocate(Math.round(left - NAME_GAP - width), Math.round(y + (HEIGHT - height) / 2), width, height);
-        List<WordPlaces.Span> spans = new ArrayList<>();
-        for (int i = 0; i < bars.size(); i++) {
-            Bar bar = row.bars().get(i);
-            double from = Math.round(axis.x(bar.begin()));
-            double to = bar.isLong() ? Math.max(from + THINNEST, Math.round(axis.x(Math.min(bar.end(), axis.length()))) - 1) : from;
-            bars.get(i).setVisible(to > from);
-            bars.get(i).resizeRelocate(left + from, y + (HEIGHT - BAR) / 2, to - from, BAR);
-            spans.add(new WordPlaces.Span(from, to, words.get(i).prefWidth(-1)));
-        }
-        place(WordPlaces.of(spans, right - left), y, left);
-    }
-
-    private void place(List<WordPlaces.Place> places, double y, double left) {
-        for (int i = 0; i < words.size(); i++) {
+        for (int i = 0; i < places.size(); i++) {
+            WordPlaces.Span span = spans.get(i);
+            bars.get(i).resizeRelocate(left + span.from(), y + (HEIGHT - BAR) / 2, span.to() - span.from(), BAR);
             Label word = words.get(i);
             WordPlaces.Place place = places.get(i);
             word.setVisible(place.side() != WordPlaces.Side.NOWHERE);
-            word.pseudoClassStateChanged(BESIDE, place.side() == WordPlaces.Side.BESIDE);
-            double height = word.prefHeight(-1);
-            word.resizeRelocate(left + Math.round(place.x()), Math.round(y + (HEIGHT - height) / 2), word.prefWidth(-1), height);
+            word.pseudoClassStateChanged(BESIDE, place.side() != WordPlaces.Side.IN);
+            double wordHeight = word.prefHeight(-1);
+            word.resizeRelocate(left + Math.round(place.x()), Math.round(y + place.line() * HEIGHT + (HEIGHT - wordHeight) / 2), span.word(),
+                    wordHeight);
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.app.mode.whatif.timeline;
 
 import java.util.List;
+import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
@@ -15,6 +16,10 @@ final class LaneView extends Region {
     private static final double RIGHT = 24;
     private static final double NAMES = 170;
     private static final double NAMES_AT_LEAST = 60;
+    private static final double SCROLL_BAR = 12;
+    /// the lines of a host failure, so that the first click does not move the diagram
+    private static final int LEAST_LINES = 4;
+    private static final int MOST_LINES = 8;
 
     private final Playthrough playthrough;
     private final AxisPane axisPane = new AxisPane();
@@ -36,7 +41,9 @@ final class LaneView extends Region {
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setFocusTraversable(false);
         getChildren().addAll(axisPane, scroll);
-        scroll.heightProperty().subscribe(() -> reveal(lanes.row(playthrough.now())));
+        scroll.heightProperty().subscribe(this::reveal);
+        lanes.heightProperty().subscribe(this::reveal);
+        scroll.vvalueProperty().subscribe(this::snap);
         axisPane.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> seek(event.getX()));
         axisPane.addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> seek(event.getX()));
         lanes.addEventHandler(MouseEvent.MOUSE_CLICKED, event -> seek(event.getX()));
@@ -54,17 +61,24 @@ final class LaneView extends Region {
         long time = moments.isEmpty() ? 0 : moments.get(playthrough.now()).time();
         axisPane.look(time);
         lanes.look(playthrough.now(), time);
-        reveal(lanes.row(playthrough.now()));
+        reveal();
         requestLayout();
     }
 
-    private void reveal(int row) {
-        double hidden = lanes.prefHeight(-1) - scroll.getHeight();
+    private void reveal() {
+        double hidden = lanes.height() - scroll.getHeight();
         if (hidden > 0 && scroll.getHeight() > 0) {
-            double top = scroll.getVvalue() * hidden;
-            double wanted = Math.clamp(top, (row + 1) * LaneRow.HEIGHT - scroll.getHeight(), row * LaneRow.HEIGHT);
+            LanePane.Extent lane = lanes.extent(playthrough.now());
+            double wanted = Math.min(Math.max(scroll.getVvalue() * hidden, lane.bottom() - scroll.getHeight()), lane.top());
             scroll.setVvalue(Math.clamp(wanted / hidden, 0, 1));
         }
+        snap();
+    }
+
+    /// The lanes move by whole lines, wherever the wheel or the scroll bar stops.
+    private void snap() {
+        double top = scroll.getVvalue() * Math.max(0, lanes.height() - scroll.getHeight());
+        lanes.setTranslateY(Math.rint(top) - Math.rint(top / LaneRow.HEIGHT) * LaneRow.HEIGHT);
     }
 
     private void seek(double x) {
@@ -80,19 +94,30 @@ final class LaneView extends Region {
     }
 
     @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
+    }
+
+    @Override
     protected double computePrefHeight(double width) {
-        return AxisPane.HEIGHT + lanes.prefHeight(-1);
+        arrange(width > 0 ? width : getWidth());
+        return AxisPane.HEIGHT + Math.clamp(lanes.height(), LEAST_LINES * LaneRow.HEIGHT, MOST_LINES * LaneRow.HEIGHT);
+    }
+
+    private void arrange(double width) {
+        left = Math.max(NAMES_AT_LEAST, lanes.nameWidth(Math.min(NAMES, width / 4)));
+        axis = TimeAxis.of(chart.last(), Math.max(1, width - left - RIGHT));
+        lanes.arrange(axis, width - left - SCROLL_BAR);
     }
 
     @Override
     protected void layoutChildren() {
-        left = Math.max(NAMES_AT_LEAST, lanes.nameWidth(Math.min(NAMES, getWidth() / 4)));
-        axis = TimeAxis.of(chart.last(), Math.max(1, getWidth() - left - RIGHT));
+        arrange(getWidth());
         axisPane.use(axis, left);
         lanes.use(axis, left);
         axisPane.resizeRelocate(0, 0, getWidth(), AxisPane.HEIGHT);
         double room = Math.max(0, getHeight() - AxisPane.HEIGHT);
         // no lane is cut through its words
-        scroll.resizeRelocate(0, AxisPane.HEIGHT, getWidth(), lanes.prefHeight(-1) > room ? room - room % LaneRow.HEIGHT : room);
+        scroll.resizeRelocate(0, AxisPane.HEIGHT, getWidth(), lanes.height() > room ? room - room % LaneRow.HEIGHT : room);
     }
 }

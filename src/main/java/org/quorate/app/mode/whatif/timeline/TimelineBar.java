@@ -25,8 +25,11 @@ import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.widget.control.Buttons;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.timeline.StepChange;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The steps of what happens with their estimated times; stepped, played and replayed. Playing goes from step to step: nothing travels.
@@ -36,10 +39,11 @@ public final class TimelineBar extends VBox implements Playback {
     private static final Duration PER_WORD = Duration.millis(300);
 
     /// below this width the sentence has a row of its own
-    private static final double WIDE = 1000;
+    private static final double WIDE = 760;
 
-    private static final double HEIGHT = 250;
-    private static final double LEAST_HEIGHT = 170;
+    /// the font of `#timeline-words`
+    private static final Font WORDS = Font.text(13, Font.Weight.SEMI_BOLD);
+    private static final int WORD_LINES = 2;
 
     private final Playthrough playthrough;
     private final Label time = new Label();
@@ -48,10 +52,17 @@ public final class TimelineBar extends VBox implements Playback {
     private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
     private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step forward", () -> step(1));
     private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Skip to end", this::end);
-    private final VBox told = new VBox(words, detail);
+    private final VBox told = new VBox(words, detail) {
+        /// An HBox asks with the least width, at which each letter has a line.
+        @Override
+        protected double computeMinHeight(double width) {
+            return getWidth() > 0 ? super.computeMinHeight(getWidth()) : 0;
+        }
+    };
     private final StackPane ownRow = new StackPane();
     private final LaneView lanes;
     private final HBox body = new HBox();
+    private MoveLines said = new MoveLines(List.of(), "");
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
 
     public TimelineBar(Playthrough playthrough) {
@@ -59,7 +70,6 @@ public final class TimelineBar extends VBox implements Playback {
         lanes = new LaneView(playthrough);
         setId("timeline");
         setMinHeight(USE_PREF_SIZE);
-        giveWay(0);
         time.setId("timeline-time");
         words.setId("timeline-words");
         detail.setId("timeline-detail");
@@ -67,13 +77,16 @@ public final class TimelineBar extends VBox implements Playback {
         words.setWrapText(true);
         words.setMinHeight(USE_PREF_SIZE);
         detail.setWrapText(true);
-        detail.setMinHeight(USE_PREF_SIZE);
+        words.setMaxWidth(Double.MAX_VALUE);
+        words.widthProperty().subscribe(this::writeWords);
         play.getStyleClass().remove("flat");
         play.getStyleClass().add("accent");
         clock.setCycleCount(Animation.INDEFINITE);
         ownRow.setAlignment(Pos.CENTER_LEFT);
         told.getStyleClass().add("timeline-told");
         HBox.setHgrow(told, Priority.ALWAYS);
+        told.setPrefWidth(0);
+        time.setMinWidth(USE_PREF_SIZE);
         HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
                 Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
         head.getStyleClass().add("timeline-head");
@@ -82,15 +95,18 @@ public final class TimelineBar extends VBox implements Playback {
         VBox.setVgrow(body, Priority.ALWAYS);
         getChildren().addAll(head, body);
         widthProperty().map(width -> width.doubleValue() > 0 && width.doubleValue() < WIDE).subscribe((_, narrow) -> Platform.runLater(() -> arrange(narrow)));
+        widthProperty().subscribe(() -> Platform.runLater(this::requestLayout));
         addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         clock.statusProperty().subscribe(status -> play.setGraphic(new FontIcon(status == Animation.Status.RUNNING ? "mdi2p-pause" : "mdi2p-play")));
         playthrough.listen(this::show);
         show();
     }
 
-    /// Becomes lower than usual by so many pixels, as long as some lanes stay in view.
-    public void giveWay(double pixels) {
-        setPrefHeight(Math.clamp(HEIGHT - Math.ceil(pixels), LEAST_HEIGHT, HEIGHT));
+    /// The height depends on the width, also if the parent does not ask with one.
+    @Override
+    protected double computePrefHeight(double width) {
+        double known = width > 0 ? width : getWidth();
+        return super.computePrefHeight(known > 0 ? known : WIDE);
     }
 
     private void arrange(boolean narrow) {
@@ -142,13 +158,24 @@ public final class TimelineBar extends VBox implements Playback {
         if (!hasSteps()) {
             return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
         }
-        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(summary.verdict(), presentStep()))
-                .orElseGet(() -> new Caption(words.getText(), position() + "."));
+        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(summary.verdict(), said.moves(), position() + ": " + said.sentence()))
+                .orElseGet(() -> new Caption(said.sentence(), said.moves(), position() + "."));
+    }
+
+    @Override
+    public Caption slideCaption() {
+        Caption caption = caption();
+        Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
+        return new Caption(caption.text(), StepChange.upTo(moment.step(), timeline(moment)).moves(), caption.detail());
+    }
+
+    private List<TimelineStep> timeline(Playthrough.Moment moment) {
+        return playthrough.outcomes().get(moment.outcome()).timeline();
     }
 
     /// Returns the number, the time and the words of the present step.
     public String presentStep() {
-        return position() + ": " + words.getText();
+        return position() + ": " + said.text();
     }
 
     private String position() {
@@ -222,7 +249,7 @@ public final class TimelineBar extends VBox implements Playback {
     private void show() {
         if (playthrough.moments().isEmpty()) {
             time.setText(StandingsReading.clock(0));
-            words.setText("No events yet. The cluster is in its initial state.");
+            said = new MoveLines(List.of(), "No events yet. The cluster is in its initial state.");
             detail.setText("Simulate a failure to see its timeline here.");
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
@@ -230,14 +257,16 @@ public final class TimelineBar extends VBox implements Playback {
             Outcome outcome = playthrough.outcomes().get(moment.outcome());
             // "continues unchanged" would hide an outage that the cluster does not notice
             boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
-            words.setText(playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict)
-                    .orElseGet(() -> moment.step().text()));
+            StepChange change = StepChange.shown(moment.step(), timeline(moment));
+            said = new MoveLines(change.moves(), playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict).orElse(change.sentence()));
             detail.setText(detail(moment));
         }
+        writeWords();
         // An audience, which follows from the first step, reads each caption.
         clock.setRate(playthrough.startsAtFirstStep() ? PACE.toMillis() / readingTime(words.getText()).toMillis() : 1);
-        words.setTooltip(new Tooltip(words.getText()));
-        lanes.setAccessibleText("%s %s %s".formatted(time.getText(), words.getText(), detail.getText()));
+        words.setTooltip(tooltip(said.text()));
+        detail.setTooltip(tooltip(detail.getText()));
+        lanes.setAccessibleText("%s %s %s".formatted(time.getText(), said.text(), detail.getText()));
         lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);
         boolean kept = body.getChildren().size() > 1 && playthrough.isAtEnd();
         step.setDisable(kept);
@@ -245,6 +274,19 @@ public final class TimelineBar extends VBox implements Playback {
         play.setDisable(!lanes.isVisible());
         lanes.setManaged(lanes.isVisible());
         lanes.show();
+    }
+
+    private void writeWords() {
+        // JavaFX may need a little more room than the bundled metrics.
+        double width = words.getWidth() - 2 * WORDS.size();
+        words.setText(said.moves().isEmpty() || width <= 0 ? said.text() : String.join("\n", said.lines(WORDS, width, WORD_LINES)));
+    }
+
+    private static Tooltip tooltip(String text) {
+        Tooltip tooltip = new Tooltip(text);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(520);
+        return tooltip;
     }
 
     private String detail(Playthrough.Moment moment) {

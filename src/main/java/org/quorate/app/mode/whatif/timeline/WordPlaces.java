@@ -3,100 +3,91 @@ package org.quorate.app.mode.whatif.timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
-/// Where the words of a lane's bars stand: in the bar; where it is too short, right of it and of the bars that follow at once, or else
-/// left of it; a short bar before long ones has its word at the left. They keep the order of their bars, are never cut and never overlap: words without room are left out.
+/// Places the labels of a lane, each at the time of its bar: in the bar, directly beside it, or else below it on a further line.
+/// Labels are never cut and never overlap. One without room is left out.
 final class WordPlaces {
 
-    private static final double PADDING = 6;
-    private static final double GAP = 12;
+    static final int MOST_LINES = 3;
+    private static final double PADDING = 5;
+    private static final double GAP = 8;
 
     private final List<Span> bars;
+    private final double width;
     private final List<Place> places;
 
-    private WordPlaces(List<Span> bars) {
+    private WordPlaces(List<Span> bars, double width) {
         this.bars = bars;
+        this.width = width;
         places = new ArrayList<>(Collections.nCopies(bars.size(), Place.NOWHERE));
     }
 
     /// A bar in pixels.
     ///
-    /// @param word the width of its word
-    record Span(double from, double to, double word) {
-
-        private boolean fits() {
-            return word + 2 * PADDING <= to - from;
-        }
+    /// @param word      the width of its label
+    /// @param isRoutine whether its label takes only the room that the others leave, and adds no line
+    record Span(double from, double to, double word, boolean isRoutine) {
     }
 
-    enum Side { IN, BESIDE, NOWHERE }
+    enum Side { IN, BESIDE, BELOW, NOWHERE }
 
-    /// @param x where the word begins
-    record Place(Side side, double x) {
+    /// @param x    where the label begins
+    /// @param line 0 is that of the bars
+    record Place(Side side, double x, int line) {
 
-        private static final Place NOWHERE = new Place(Side.NOWHERE, 0);
+        private static final Place NOWHERE = new Place(Side.NOWHERE, 0, 0);
     }
 
     /// @param bars  from left to right
     /// @param width of the lane
     /// @return as many places
     static List<Place> of(List<Span> bars, double width) {
-        WordPlaces words = new WordPlaces(bars);
-        double free = 0;
-        int begin = 0;
-        while (begin < bars.size()) {
-            int end = begin + 1;
-            while (end < bars.size() && bars.get(end).from() <= bars.get(end - 1).to() + PADDING) {
-                end++;
+        WordPlaces words = new WordPlaces(bars, width);
+        for (boolean routine : List.of(false, true)) {
+            int lines = routine ? lines(words.places) : MOST_LINES;
+            for (int i = 0; i < bars.size(); i++) {
+                if (bars.get(i).isRoutine() == routine) {
+                    words.place(i, lines);
+                }
             }
-            free = words.place(IntStream.range(begin, end).boxed().toList(), free, end < bars.size() ? bars.get(end).from() : width);
-            begin = end;
         }
         return List.copyOf(words.places);
     }
 
-    /// @param run   bars that follow each other at once
-    /// @param since where the room left of it begins
-    /// @param until where the room right of it ends
-    /// @return where the room after it begins
-    private double place(List<Integer> run, double since, double until) {
-        double end = run.stream().mapToDouble(i -> bars.get(i).to()).max().orElse(since);
-        List<Integer> outside = run.stream().filter(i -> !bars.get(i).fits()).toList();
-        run.stream().filter(i -> bars.get(i).fits()).forEach(i -> places.set(i, new Place(Side.IN, bars.get(i).from() + PADDING)));
-        if (outside.isEmpty()) {
-            return end;
-        }
-        int first = outside.getFirst();
-        double x = bars.get(run.getFirst()).from() - PADDING - bars.get(first).word();
-        if (run.size() > 1 && outside.equals(List.of(run.getFirst())) && x >= since + PADDING) {
-            places.set(first, new Place(Side.BESIDE, x));
-            return end;
-        }
-        List<Integer> rest = run.subList(run.indexOf(outside.getFirst()), run.size());
-        double all = rest.stream().mapToDouble(i -> bars.get(i).word() + GAP).sum();
-        if (rest.size() > outside.size() && end + PADDING + all - GAP + PADDING <= until) {
-            return right(rest, end, until);
-        }
-        // those behind which no word stands in its bar
-        List<Integer> last = outside.stream().filter(i -> run.stream().noneMatch(other -> other > i && bars.get(other).fits())).toList();
-        double free = right(last, end, until);
-        if (places.get(first).side() == Side.NOWHERE && x >= since + PADDING) {
-            places.set(first, new Place(Side.BESIDE, x));
-        }
-        return free;
+    static int lines(List<Place> places) {
+        return places.stream().mapToInt(Place::line).max().orElse(0) + 1;
     }
 
-    /// as many words as there is room for
-    private double right(List<Integer> words, double end, double until) {
-        double x = end + PADDING;
-        for (int i : words) {
-            if (x + bars.get(i).word() + PADDING > until) {
-                break;
-            }
-            places.set(i, new Place(Side.BESIDE, x));
-            x += bars.get(i).word() + GAP;
+    private void place(int index, int lines) {
+        Span bar = bars.get(index);
+        List<Place> choices = new ArrayList<>();
+        if (bar.word() + 2 * PADDING <= bar.to() - bar.from()) {
+            choices.add(new Place(Side.IN, bar.from() + PADDING, 0));
         }
-        return x - PADDING;
+        choices.add(new Place(Side.BESIDE, bar.to() + PADDING, 0));
+        choices.add(new Place(Side.BESIDE, bar.from() - PADDING - bar.word(), 0));
+        for (int line = 1; line < lines; line++) {
+            choices.add(new Place(Side.BELOW, bar.from(), line));
+            choices.add(new Place(Side.BELOW, bar.to() - bar.word(), line));
+        }
+        choices.stream().filter(choice -> isFree(index, choice)).findFirst().ifPresent(choice -> places.set(index, choice));
+    }
+
+    private boolean isFree(int index, Place place) {
+        double end = place.x() + bars.get(index).word();
+        if (place.x() < 0 || end > width) {
+            return false;
+        }
+        for (int i = 0; i < bars.size(); i++) {
+            Span other = bars.get(i);
+            Place taken = places.get(i);
+            boolean meetsBar = i != index && place.line() == 0 && place.x() < other.to() && end > other.from();
+            boolean meetsLabel = taken.side() != Side.NOWHERE && taken.line() == place.line()
+                    && place.x() < taken.x() + other.word() + GAP && end + GAP > taken.x();
+            if (meetsBar || meetsLabel) {
+                return false;
+            }
+        }
+        return true;
     }
 }

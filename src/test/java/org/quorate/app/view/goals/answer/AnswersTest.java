@@ -71,6 +71,8 @@ class AnswersTest {
         assertThat(currentCell()).startsWith("shop, Site").endsWith("Met if…, goal met only under conditions");
         assertThat(window.labels("#goal-details .strong")).contains(CONDITION);
         assertThat(window.labels("#goals-footer .label")).anyMatch(text -> text.startsWith(CONDITION));
+        assertThat(window.lookup("#goals-footer .scroll-pane").query().getLayoutBounds().getHeight()).as("the free height")
+                .isGreaterThan(100);
         assertThat(window.lookup("#status-goals").query().getAccessibleText()).startsWith("Goals, open: met if qnetd");
 
         fire("#answer-new-1");
