@@ -28,16 +28,23 @@ public record Landing(Map<BoxId, Rect> places) {
     /// @param firm whether a box makes no room
     public static Landing of(Arrangement arrangement, BoxId container, List<Placed> moved, double dx, double dy, Predicate<Placed> firm) {
         Set<BoxId> own = moved.stream().map(Placed::id).collect(Collectors.toSet());
-        // A row of switches keeps following its place until one of them is moved.
-        boolean movesSwitch = moved.stream().anyMatch(placed -> placed.kind() == Kind.SWITCH);
+        Placed around = arrangement.find(container).orElseThrow();
+        // An array joins the row if it is nearer to that than to the racks.
+        double rowEnd = !RowArrays.areAllowedIn(around.box()) ? Double.NEGATIVE_INFINITY
+                : (around.bounds().y() + SwitchRow.lowest(around.box()) + arrangement.top(container)) / 2;
+        Predicate<Placed> joinsRow = placed -> placed.kind() == Kind.SWITCH
+                || (placed.kind() == Kind.STORAGE && placed.bounds().y() + dy < rowEnd);
+        // The switches and the arrays of the row keep following their place until one of their kind is moved.
+        Set<Kind> movedInRow = moved.stream().filter(joinsRow).map(Placed::kind).collect(Collectors.toSet());
         List<Placed> others =
                 arrangement.children(container).stream().filter(placed -> isSolid(arrangement, placed) && !own.contains(placed.id()))
-                        .filter(placed -> (movesSwitch && placed.kind() == Kind.SWITCH) || !arrangement.isInSwitchRow(placed))
+                        .filter(placed -> movedInRow.contains(placed.kind()) || !arrangement.isInSwitchRow(placed))
                         .sorted(Comparator.comparingDouble(placed -> placed.footprint().y())).toList();
         Map<BoxId, Rect> places = new LinkedHashMap<>();
-        others.stream().filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || firm.test(placed))
+        others.stream()
+                .filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || arrangement.isInSwitchRow(placed)
+                        || firm.test(placed))
                 .forEach(placed -> places.put(placed.id(), placed.footprint()));
-        Placed around = arrangement.find(container).orElseThrow();
         Rect inner = arrangement.inner(container);
         Room room = new Room(inner.x(), inner.y(), gap(moved, Sizes.HOST_GAP_X), gap(moved, Sizes.HOST_GAP_Y));
         List<Rect> loose = others.stream().filter(placed -> !places.containsKey(placed.id())).map(Placed::footprint).toList();
@@ -45,11 +52,11 @@ public record Landing(Map<BoxId, Rect> places) {
             Rect wanted = placed.footprint().moved(dx, dy);
             if (!SOLID.contains(placed.kind())) {
                 places.put(placed.id(), wanted);
-            } else if (CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH) {
+            } else if (CONTAINERS.contains(placed.kind()) || joinsRow.test(placed)) {
                 List<Rect> taken = new ArrayList<>(places.values());
                 taken.addAll(loose);
                 places.put(placed.id(),
-                        placed.kind() == Kind.SWITCH ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
+                        joinsRow.test(placed) ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
             } else {
                 places.put(placed.id(), room.near(moved.size() == 1 ? inLine(wanted, loose) : wanted, List.copyOf(places.values())));
             }

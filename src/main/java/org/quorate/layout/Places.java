@@ -98,12 +98,12 @@ final class Places {
     }
 
     private Filled filled(Box box, Frame frame) {
-        List<Laid> arrays = box.children(Kind.STORAGE).map(this::item).filter(array -> SwitchRow.mayHold(array, box, pins)).toList();
-        return filled(box, frame, arrays).or(() -> filled(box, frame, List.of())).orElseThrow();
+        RowArrays arrays = RowArrays.of(box, box.children(Kind.STORAGE).map(this::item).toList(), pins);
+        return filled(box, frame, arrays).or(() -> filled(box, frame, arrays.withoutAutomatic())).orElseThrow();
     }
 
     /// @param arrays are put beside the switches; the result is empty if they have no room there
-    private Optional<Filled> filled(Box box, Frame frame, List<Laid> arrays) {
+    private Optional<Filled> filled(Box box, Frame frame, RowArrays arrays) {
         SwitchRow row = new SwitchRow(box, pins.diagram(), arrays);
         SwitchRow.Contents contents = row.contents(frame.top, top -> blocks(box, row, frame, top));
         if (!row.hasRoomForArrays(contents, frame.top)) {
@@ -271,7 +271,7 @@ final class Places {
             return collapsed(rack, Sizes.RACK_WIDTH);
         }
         List<Box> feeds = rack.children(Kind.PDU).toList();
-        SwitchRow row = new SwitchRow(rack, pins.diagram(), List.of());
+        SwitchRow row = new SwitchRow(rack, pins.diagram(), RowArrays.NONE);
         List<Laid> inside = Stream.concat(row.elsewhere().stream(),
                 rack.children().stream().filter(child -> child.kind() != Kind.PDU && child.kind() != Kind.SWITCH)).map(this::item).toList();
         double foot = feeds.isEmpty() ? Sizes.PADDING : 16 + feeds.size() * (Sizes.BAR + Sizes.BAR_GAP) - Sizes.BAR_GAP + FOOT;

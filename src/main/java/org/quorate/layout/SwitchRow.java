@@ -29,7 +29,7 @@ final class SwitchRow {
     private static final double LOWEST = 48;
 
     private final Box place;
-    private final List<Laid> arrays;
+    private final RowArrays arrays;
     private final List<Box> automatic = new ArrayList<>();
     private final List<Child> pinned = new ArrayList<>();
     private final List<Box> elsewhere = new ArrayList<>();
@@ -41,17 +41,17 @@ final class SwitchRow {
         WIDE
     }
 
-    SwitchRow(Box place, Diagram diagram, List<Laid> arrays) {
+    SwitchRow(Box place, Diagram diagram, RowArrays arrays) {
         this.place = place;
         this.arrays = arrays;
+        pinned.addAll(arrays.pinned());
         for (Box device : place.children(Kind.SWITCH).toList()) {
             Optional<Point> stored = device.id().element().filter(_ -> device.id().isElement()).flatMap(diagram::spot)
                     .flatMap(Diagram.Spot::at);
             if (stored.isEmpty()) {
                 automatic.add(device);
             } else if (place.kind() != Kind.ROOT && stored.get().y() <= lowest(place)) {
-                double x = Math.max(Sizes.PADDING, stored.get().x());
-                pinned.add(new Child(laid(device), x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
+                pinned.add(inside(laid(device), stored.get()));
             } else {
                 elsewhere.add(device);
             }
@@ -73,22 +73,20 @@ final class SwitchRow {
         return moved;
     }
 
-    /// Whether an array may be beside the switches above the racks of a site. One that was placed or shown lower down stays there.
-    static boolean mayHold(Laid array, Box place, Pins pins) {
-        Pins within = pins.within(place.id(), pins.room());
-        return place.kind() == Kind.SITE && place.children(Kind.RACK).findAny().isPresent()
-                && place.children(Kind.SWITCH).findAny().isPresent() && within.decided(array).isEmpty()
-                && within.stay(array).filter(seat -> seat.y() > lowest(place)).isEmpty();
+    /// Keeps a stored position within the border of the place, and clear of its title.
+    static Child inside(Laid box, Point stored) {
+        double x = Math.max(Sizes.PADDING, stored.x());
+        return new Child(box, x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.y()));
     }
 
     boolean holds(Box box) {
-        return arrays.stream().anyMatch(array -> array.box().id().equals(box.id()));
+        return arrays.contains(box);
     }
 
     /// Whether the arrays leave the place as narrow as its racks.
     boolean hasRoomForArrays(Contents below, double header) {
         double right = below.boxes.stream().mapToDouble(Child::right).max().orElse(0);
-        return arrays.isEmpty() || (below.form == Form.WIDE && above(below, 0, header).stream()
+        return arrays.automatic().isEmpty() || (below.form == Form.WIDE && above(below, 0, header).stream()
                 .allMatch(box -> pinned.contains(box) || (box.right() <= right && box.y() <= lowest(place))));
     }
 
@@ -100,7 +98,7 @@ final class SwitchRow {
         return Laid.leaf(device, device.cabling().width(), NetworkBoxes.switchHeight(device));
     }
 
-    private static double lowest(Box place) {
+    static double lowest(Box place) {
         List<Box> switches = place.children(Kind.SWITCH).toList();
         List<List<Box>> tiers = tiers(switches);
         // Releases up to 0.4.0 kept a track for each target of an uplink above the row.
@@ -135,7 +133,7 @@ final class SwitchRow {
         return (lines / 2 + 2) * Cabling.TRACK;
     }
 
-    /// Returns where a dropped switch lands. Above the other contents of a site or rack, it joins the row, beside the switches there.
+    /// Returns where a dropped switch or array lands. Above the other contents of a site or rack, it joins the row, beside the switches there.
     static Rect landing(Rect wanted, Placed place, Room contents, List<Rect> taken) {
         Rect border = place.bounds();
         double lowest = border.y() + lowest(place.box());
@@ -284,7 +282,7 @@ final class SwitchRow {
     /// Returns where the space right of the arrays begins.
     private double addArrays(double left, double y, List<Child> row) {
         double x = left;
-        for (Laid array : arrays) {
+        for (Laid array : arrays.automatic()) {
             Child placed = rightOf(pinned, new Child(array, x, y));
             row.add(placed);
             x = placed.right() + GAP;

@@ -155,7 +155,7 @@ class PackingTest {
     private static Diagram positions(Arrangement packed, Diagram diagram) {
         Set<Box.Kind> movable = Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE, Box.Kind.QUORUM_DEVICE, Box.Kind.NOTE);
         Map<ElementId, Spot> spots = new LinkedHashMap<>();
-        packed.boxes().stream().filter(placed -> placed.id().isElement() && movable.contains(placed.kind()) && !packed.isInSwitchRow(placed)).forEach(placed -> {
+        packed.boxes().stream().filter(placed -> placed.id().isElement() && movable.contains(placed.kind())).forEach(placed -> {
             ElementId id = placed.id().element().orElseThrow();
             spots.put(id, diagram.spot(id).orElse(Spot.at(0, 0)).withAt(Optional.of(packed.relative(placed))));
         });

@@ -1,6 +1,8 @@
 package org.quorate.drawing.scene;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Cabling;
@@ -17,7 +19,7 @@ final class RoutedCables {
     private volatile @Nullable Routing routing;
 
     /// @param input all that the lines depend on
-    private record Routing(List<List<Object>> input, List<CableLine> lines) {}
+    private record Routing(Set<List<Object>> input, List<CableLine> lines) {}
 
     RoutedCables(Arrangement arrangement) {
         this.arrangement = arrangement;
@@ -34,9 +36,9 @@ final class RoutedCables {
         Routing known = routing;
         if (known == null) {
             List<Placed> boxes = CableRouter.obstacles(List.copyOf(arrangement.boxes()));
-            List<List<Object>> input = boxes.stream()
+            Set<List<Object>> input = boxes.stream()
                     .map(box -> List.<Object>of(box.id(), box.kind(), box.parent(), box.bounds(), box.isClosed(), box.box().cabling()))
-                    .toList();
+                    .collect(Collectors.toSet());
             Routing before = earlier;
             known = before != null && before.input.equals(input) ? before : new Routing(input, CableRouter.route(boxes, Cabling.TRACK));
             routing = known;

@@ -320,7 +320,7 @@ class StandingsTest {
 
     private static Ink controller(String failed) throws UnclearEventException {
         return drawn(at(play(failed), 0), "host:node3", 1).shapes().stream().filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast)
-                .filter(text -> text.text().equals("BMC")).findFirst().orElseThrow().ink();
+                .filter(text -> text.text().startsWith("BMC → ")).findFirst().orElseThrow().ink();
     }
 
     @Test

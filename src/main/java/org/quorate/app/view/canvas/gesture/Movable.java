@@ -95,7 +95,7 @@ public final class Movable {
         Rect withSwitchRow = home.map(Placed::bounds).orElse(inner);
         for (Map.Entry<BoxId, Rect> place : landing.places().entrySet()) {
             Placed placed = picture.arrangement().find(place.getKey()).orElseThrow();
-            Rect room = placed.kind() == Box.Kind.SWITCH ? withSwitchRow : inner;
+            Rect room = placed.kind() == Box.Kind.SWITCH || picture.arrangement().isInSwitchRow(placed) ? withSwitchRow : inner;
             if (!place.getValue().equals(placed.footprint()) && !room.contains(place.getValue())) {
                 return false;
             }
