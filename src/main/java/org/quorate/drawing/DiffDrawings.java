@@ -44,7 +44,8 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
     }
 
     private static Drawing alone(Scene scene, Arrangement arrangement, DiffMarks marks) {
-        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).showing(marked(marks.signs())),
+        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).naming(marks.signs().keySet())
+                .showing(marked(marks.signs())),
                 marks.measure(), marks);
     }
 
@@ -57,6 +58,7 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
                 .map(move -> new Standings.Move(name(after.topology(), move.getValue()), move.getKey(), move.getValue())).toList();
         DiffMarks traces = new DiffMarks(marks.signs(), marks.cables(), Optional.of(new Drawing(before, measure)), gone, moves, measure);
         return new Drawing(new Scene(both(before, after, overlaid.gone()), after.facts(), overlaid.arrangement(), List.of())
+                .naming(marks.signs().keySet())
                 .showing(marked(marks.signs())), measure, traces);
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.StandingLook;
+import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Group;
@@ -57,9 +58,10 @@ record DiffMarks(Map<BoxId, Difference> signs, CableChanges cables, Optional<Dra
     }
 
     /// A box that is no longer there.
-    Optional<Group> of(Placed placed, View view) {
+    Optional<Group> of(Placed placed, ZoomedArrangement seen) {
+        View view = seen.view();
         return Optional.ofNullable(gone.get(placed.id())).flatMap(name -> earlier.map(drawing -> name.map(said -> place(placed, said, view))
-                .orElseGet(() -> grey(placed, drawing.group(placed, view, room(placed, view)), view))));
+                .orElseGet(() -> grey(placed, drawing.group(placed, drawing.scene().seen(view), room(placed)), view))));
     }
 
     private Group grey(Placed placed, Group was, View view) {
@@ -97,16 +99,14 @@ record DiffMarks(Map<BoxId, Difference> signs, CableChanges cables, Optional<Dra
     }
 
     /// What texts leave free for the sign, in pixels.
-    double room(Placed placed, View view) {
-        return !signs.containsKey(placed.id()) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : Badge.room(placed, view, 1);
+    double room(Placed placed) {
+        return signs.containsKey(placed.id()) ? Badge.room(placed) : 0;
     }
 
-    /// @param inset free at the right of the sign, in pixels
-    Optional<Group> mark(Placed placed, View view, double inset) {
+    Optional<Group> mark(Placed placed, ZoomedArrangement seen) {
+        View view = seen.view();
         return Optional.ofNullable(signs.get(placed.id())).map(sign -> {
-            Rect place = Badge.square(placed, view, 1, inset);
-            Rect square = Badge.isCell(placed, view) ? Badge.lead(placed, view)
-                    : new Rect(place.right() - place.height(), place.y(), place.height(), place.height());
+            Rect square = Badge.square(placed, seen);
             Pen pen = new Pen(view, measure, square);
             pen.fill(0, 0, pen.width(), pen.height(), sign.ink());
             if (pen.height() >= pen.px(9)) {

@@ -3,7 +3,6 @@ package org.quorate.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,6 +17,7 @@ import org.quorate.drawing.look.Abbreviations;
 import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.BoxNames;
 import org.quorate.drawing.look.CardPorts;
+import org.quorate.drawing.look.CompactLook;
 import org.quorate.drawing.look.ContainerLook;
 import org.quorate.drawing.look.Crowns;
 import org.quorate.drawing.look.EquipmentLook;
@@ -25,18 +25,18 @@ import org.quorate.drawing.look.HostLook;
 import org.quorate.drawing.look.Look;
 import org.quorate.drawing.look.MachineLook;
 import org.quorate.drawing.look.MapLook;
+import org.quorate.drawing.look.MovedLook;
+import org.quorate.drawing.look.NameTags;
 import org.quorate.drawing.look.NetworkLook;
 import org.quorate.drawing.look.NoteLook;
 import org.quorate.drawing.look.PduLook;
 import org.quorate.drawing.look.ServiceLook;
 import org.quorate.drawing.look.StandingLook;
 import org.quorate.drawing.look.StripLook;
-import org.quorate.drawing.look.SummaryLook;
 import org.quorate.drawing.scene.Captions;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkSet;
-import org.quorate.drawing.scene.NameSizes;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;
@@ -52,7 +52,6 @@ import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableStates;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Severity;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -80,13 +79,14 @@ public final class Drawing {
     private final EquipmentLook equipment;
     private final StripLook strips;
     private final NoteLook notes;
-    private final SummaryLook summaries;
+    private final CompactLook compact;
+    private final MovedLook moved;
     private final Links links;
     private final LinkLook linkLook;
     private final Directory directory;
     private final Prospect prospect;
     private final StandingLook standing;
-    private final OverlayEmphasis lights;
+    private final Emphasis lights;
     private final DiffMarks traces;
 
     public Drawing(Scene scene, TextMeasure measure) {
@@ -95,15 +95,15 @@ public final class Drawing {
 
     /// @param prospect how things stand in a what-if
     public Drawing(Scene scene, TextMeasure measure, Prospect prospect) {
-        this(scene, measure, prospect, new Directory(scene.facts()), OverlayEmphasis.ALL, DiffMarks.NONE);
+        this(scene, measure, prospect, new Directory(scene.facts()), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
     }
 
     /// @param traces of an earlier design
     Drawing(Scene scene, TextMeasure measure, DiffMarks traces) {
-        this(scene, measure, Prospect.NONE, new Directory(scene.facts()), OverlayEmphasis.ALL, traces);
+        this(scene, measure, Prospect.NONE, new Directory(scene.facts()), Emphasis.ALL, traces);
     }
 
-    private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, OverlayEmphasis lights, DiffMarks traces) {
+    private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, Emphasis lights, DiffMarks traces) {
         this.scene = scene;
         this.measure = measure;
         this.directory = directory;
@@ -123,18 +123,20 @@ public final class Drawing {
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene);
         notes = new NoteLook(scene);
-        summaries = new SummaryLook(scene, directory, names);
+        compact = new CompactLook(scene, directory, names, crowns, prospect.hasShields());
+        moved = new MovedLook(scene, names, prospect.now());
         links = new Links(scene, directory, measure, states);
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
-        standing = new StandingLook(prospect, measure, names);
+        standing = new StandingLook(scene, prospect, measure, names);
     }
 
     /// The same, with all but some boxes stepping back.
     ///
-    /// @param lit empty: nothing steps back
+    /// @param lit empty: only what a what-if has not changed steps back
     public Drawing lighting(Optional<Set<BoxId>> lit) {
-        return new Drawing(scene, measure, prospect, directory, new OverlayEmphasis(lit), traces);
+        return new Drawing(scene, measure, prospect, directory, lit.map(Emphasis::of).orElseGet(() -> Emphasis.of(prospect, scene.arrangement())),
+                traces);
     }
 
     /// The same with other findings.
@@ -163,7 +165,7 @@ public final class Drawing {
 
     /// Whether a box shows the same of its findings in both.
     public boolean marksAlike(Drawing other, Placed placed, View view) {
-        return worst(placed, view).equals(other.worst(placed, view));
+        return scene.worst(placed, view).equals(other.scene.worst(placed, view));
     }
 
     /// The boxes of what has a vote.
@@ -221,22 +223,35 @@ public final class Drawing {
     /// One box, without its children.
     ///
     /// @param placed where it stands at the view's zoom
-    public Group group(Placed placed, View view) {
-        return traces.of(placed, view).orElseGet(() -> group(placed, view, traces.room(placed, view)));
+    public Group group(Placed placed, View asked) {
+        ZoomedArrangement seen = scene.seen(asked);
+        return traces.of(placed, seen).orElseGet(() -> group(placed, seen, traces.room(placed)));
     }
 
-    /// @param sign what texts leave free for a sign that is put there, in pixels
-    Group group(Placed placed, View view, double sign) {
-        double found = worst(placed, view).map(worst -> Badge.room(placed, view, worst.getValue())).orElse(0.0);
-        double signs = Math.max(sign, standing.room(placed, view));
-        Pen pen = Badge.isCell(placed, view) ? new Pen(view, measure, placed.bounds(), signs, found)
-                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs) + NameSizes.smallLabels(placed, view));
-        Optional<Look> chosen = Summary.is(placed) || Summary.isReduced(placed) ? Optional.of(summaries) : look(placed.kind());
-        chosen.ifPresent(look -> look.draw(traces.now(placed), pen));
-        ports.draw(placed, pen);
-        String caption = Summary.is(placed) ? summaries.caption(placed) : captions.of(placed);
+    /// @param sign what texts leave free at the detailed level for a sign that is put there
+    Group group(Placed placed, ZoomedArrangement seen, double sign) {
+        View view = seen.view();
+        double found = scene.worst(placed, view).isPresent() ? Badge.room(placed) : 0;
+        Pen pen = new Pen(view, measure, placed.bounds(), view.isFull() ? Math.max(found, Math.max(sign, standing.room(placed))) : 0);
+        look(placed, seen).ifPresent(look -> look.draw(traces.now(placed), pen));
+        ports.draw(placed, seen, pen);
+        String caption = Summary.is(placed) ? compact.caption(placed) : captions.of(placed);
         Group group = new Group(placed.id(), caption, Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
-        return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
+        Group shown = lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view));
+        return withOutlines(shown, seen.departed(placed), view);
+    }
+
+    private Group withOutlines(Group host, List<Placed> departed, View view) {
+        if (departed.isEmpty()) {
+            return host;
+        }
+        List<Shape> shapes = new ArrayList<>(host.shapes());
+        for (Placed seat : departed) {
+            Pen pen = new Pen(view, measure, seat.bounds());
+            moved.drawOutline(seat, pen);
+            shapes.addAll(pen.shapes());
+        }
+        return new Group(host.id(), host.name(), host.layer(), host.bounds(), shapes);
     }
 
     /// The name of a box, then the texts that it has at 100 % but not at this zoom. Empty if the zoom hides nothing.
@@ -257,8 +272,15 @@ public final class Drawing {
                 .flatMap(shape -> shape instanceof Shape.Text text && text.anchor() != Shape.Anchor.MIDDLE ? Stream.of(text.text()) : Stream.empty());
     }
 
-    private Optional<Look> look(Box.Kind kind) {
-        return switch (kind) {
+    private Optional<Look> look(Placed placed, ZoomedArrangement seen) {
+        if (seen.changed().move(placed.id()).isPresent()) {
+            return Optional.of(moved);
+        }
+        boolean isInBand = placed.kind() == Box.Kind.FENCE_STRIP && !placed.parent().equals(BoxId.ROOT);
+        if (!seen.view().isFull() && placed.kind() != Box.Kind.NOTE && !isInBand) {
+            return Optional.of(compact);
+        }
+        return switch (placed.kind()) {
             case ROOT -> Optional.empty();
             case SITE, RACK -> Optional.of(containers);
             case HOST -> Optional.of(hosts);
@@ -273,19 +295,20 @@ public final class Drawing {
     }
 
     /// What is painted at a box above all others: the mark of its findings, and how it stands in a what-if.
-    public Stream<Group> marks(Placed placed, View view) {
+    public Stream<Group> marks(Placed placed, View asked) {
+        View view = scene.seen(asked).view();
         List<Group> marks = new ArrayList<>();
         badge(placed, view).ifPresent(marks::add);
-        traces.mark(placed, view, inset(placed, view)).ifPresent(marks::add);
+        traces.mark(placed, scene.seen(view)).ifPresent(marks::add);
         standing.tags(placed, view).stream().forEach(marks::add);
         return marks.stream();
     }
 
-    /// The mark of the worst finding at a box, if there is any; a rack seen from afar has the sum of its hosts.
+    /// The mark of the worst finding at a box, or at the contents that it only counts.
     public Optional<Group> badge(Placed placed, View view) {
-        return worst(placed, view).map(worst -> {
-            Rect square = Badge.square(placed, view, worst.getValue(), inset(placed, view));
-            Pen pen = new Pen(view, measure, square);
+        return scene.worst(placed, view).map(worst -> {
+            Rect square = Badge.square(placed, scene.seen(view));
+            Pen pen = new Pen(scene.seen(view).view(), measure, square);
             Badge.draw(worst, placed.kind() == Box.Kind.VM, pen);
             return new Group(placed.id().part("findings"), worst.getKey().counted(worst.getValue()), Group.Layer.MARKS, square.grown(OUTREACH + 20), pen.shapes());
         });
@@ -293,21 +316,13 @@ public final class Drawing {
 
     /// Returns where the mark of a finding is, if the box has one.
     public Optional<Rect> badgeArea(Placed placed, View view) {
-        return worst(placed, view).map(worst -> Badge.square(placed, view, worst.getValue(), inset(placed, view)));
-    }
-
-    /// What a box has at its right edge itself, in pixels.
-    private double inset(Placed placed, View view) {
-        return (placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0) + NameSizes.smallLabels(placed, view);
-    }
-
-    private Optional<Map.Entry<Severity, Integer>> worst(Placed placed, View view) {
-        return placed.kind() == Box.Kind.RACK && !view.isFull() || Summary.isReduced(placed) || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
+        return scene.worst(placed, view).map(_ -> Badge.square(placed, scene.seen(view)));
     }
 
     /// The links of a view: network cables always, others as asked for. Fencing lines lead to the devices that are shown.
-    public List<Link> lines(View view, LinkSet wanted) {
-        ZoomedArrangement seen = scene.seen(view);
+    public List<Link> lines(View asked, LinkSet wanted) {
+        ZoomedArrangement seen = scene.seen(asked);
+        View view = seen.view();
         return new MoveLinks(seen, view, !prospect.isUndisturbed())
                 .after(links.of(view, wanted).stream().map(lights::on).toList(),
                         Stream.concat(prospect.now().moves().stream(), traces.moves().stream()).toList());
@@ -320,14 +335,12 @@ public final class Drawing {
 
     /// Whether each host and storage shows the labels of its ports.
     public boolean labelsPorts(View view) {
-        ZoomedArrangement seen = scene.seen(view);
-        return scene.arrangement().boxes().stream().filter(box -> box.kind() != Box.Kind.PDU && !box.box().cabling().ports().isEmpty())
-                .allMatch(box -> seen.find(box.id()).filter(card -> !Summary.isReduced(card) && CardPorts.labels(card, view) > 0).isPresent());
+        return view.isFull() || scene.seen(view).portLabels().isPresent();
     }
 
     /// What is painted of one link.
     public Stream<Group> look(Link link, View view) {
-        return linkLook.draw(link, view, scene.seen(view));
+        return linkLook.draw(link, scene.seen(view).view(), scene.seen(view));
     }
 
     /// What is painted of links, with the chips at which those of fencing end.
@@ -338,10 +351,12 @@ public final class Drawing {
     /// The same of links that are known already.
     ///
     /// @param isNeeded selects the lines to draw
-    public List<Group> links(View view, LinkSet wanted, List<Link> lines, Predicate<Link> isNeeded) {
+    public List<Group> links(View asked, LinkSet wanted, List<Link> lines, Predicate<Link> isNeeded) {
+        View view = scene.seen(asked).view();
         return Stream.concat(lines.stream().filter(isNeeded).sorted(Comparator.comparing(Link::faint).reversed())
                 .flatMap(link -> look(link, view)),
-                Stream.concat(links.chips(view, wanted, lines), paths(view, wanted))).toList();
+                Stream.of(links.chips(view, wanted, lines), paths(view, wanted),
+                        new NameTags(scene, directory, measure).of(wanted.of(), view).stream()).flatMap(groups -> groups)).toList();
     }
 
     private Stream<Group> paths(View view, LinkSet wanted) {

@@ -30,8 +30,7 @@ public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
         for (Placed placed : scene.seen(list.view()).boxes()) {
             String text = texts.getOrDefault(placed.id(), "");
             if (Summary.is(placed)) {
-                boolean isOnlyCounted = text.isEmpty() || text.equals(Integer.toString(placed.box().children().size()));
-                if (placed.box().rows() > 0 && !isOnlyCounted) {
+                if (text.contains(Abbreviations.ELLIPSIS)) {
                     placed.box().children().forEach(member -> identified.add(member.id()));
                 }
             } else if (text.contains(directory.name(placed.box()))) {
@@ -44,7 +43,6 @@ public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
         return new NamedBoxes(Set.copyOf(named), Set.copyOf(identified));
     }
 
-    /// A name may be written in two rows.
     private static String text(List<Shape> shapes) {
         return shapes.stream().map(shape -> shape instanceof Shape.Text text ? text.text() : "").collect(Collectors.joining());
     }

@@ -9,7 +9,7 @@
 /// list.groups().forEach(group -> group.shapes().forEach(shape -> ...));  // an exhaustive switch over Shape
 /// ```
 ///
-/// Each `Level` of detail is a drawing of its own: `ZoomedArrangement` lays out the inside of places and machines for it, so that names have room.
+/// A picture has one `Level` of detail: `ZoomedArrangement` chooses it, and lays out the boxes so that all their names have room.
 /// Text is cut and placed when a list is made, for the zoom of its `View`: a painter measures nothing. Line widths and dashes
 /// are in screen pixels, everything else in world units.
 ///

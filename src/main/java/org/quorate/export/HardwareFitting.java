@@ -15,7 +15,6 @@ import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -74,7 +73,7 @@ final class HardwareFitting {
             return FittedPicture.firstReadable(forms);
         }
         boolean omitsHosts = excerpt.root().count(Kind.HOST) < whole.root().count(Kind.HOST);
-        if (hasExcerpt && omitsHosts && Level.at(zoom(own)).compareTo(Level.OVERVIEW) < 0) {
+        if (hasExcerpt && omitsHosts && own.seen(view(zoom(own))).detail().isOverview()) {
             addForms(forms, excerpt);
         } else {
             forms.add(() -> drawn(own));
@@ -97,12 +96,16 @@ final class HardwareFitting {
         return free.zoom(scene.arrangement().bounds());
     }
 
+    private View view(double zoom) {
+        return View.at(zoom).in(free.bounds().width() / free.bounds().height());
+    }
+
     private FittedPicture drawn(Scene normal) {
         LinkSet links = HardwarePicture.links(options);
         Drawing drawing = picture.drawing(normal, options).showing(links);
-        DisplayList list = drawing.list(View.at(zoom(drawing.scene())), links);
+        DisplayList list = drawing.list(view(zoom(drawing.scene())), links);
         for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < list.view().zoom(); i++) {
-            list = drawing.list(View.at(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);
+            list = drawing.list(view(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);
         }
         Scene scene = drawing.scene();
         NamedBoxes names = NamedBoxes.of(scene, list);
@@ -113,7 +116,8 @@ final class HardwareFitting {
         FittedPicture fitted = FittedPicture.of(list, targets, legend, area).omitting(omitted(scene));
         boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))
                 .allMatch(box -> names.identified().contains(box.id()));
-        return hasAllNames ? fitted : fitted.unreadable();
+        boolean isShrunk = scene.seen(list.view()).view().zoom() > list.view().zoom();
+        return hasAllNames && !isShrunk ? fitted : fitted.unreadable();
     }
 
     private String omitted(Scene scene) {

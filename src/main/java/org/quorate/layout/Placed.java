@@ -17,6 +17,11 @@ public record Placed(Box box, Rect bounds, BoxId parent, boolean compact) {
         return box.kind();
     }
 
+    /// Returns the same box with other bounds.
+    public Placed at(Rect other) {
+        return new Placed(box, other, parent, compact);
+    }
+
     /// Its bounds, and the margin for the lines beside it.
     public Rect footprint() {
         return new Rect(bounds.x(), bounds.y(), bounds.width() + box.cabling().margin(), bounds.height());

@@ -43,6 +43,18 @@ public record Rect(double x, double y, double width, double height) {
         return new Rect(x - margin, y - margin, width + 2 * margin, height + 2 * margin);
     }
 
+    /// Multiplies the position and the size by a factor.
+    public Rect scaled(double factor) {
+        return new Rect(x * factor, y * factor, width * factor, height * factor);
+    }
+
+    /// Returns the part of one area that corresponds to this part of another.
+    public Rect mapped(Rect from, Rect to) {
+        double across = to.width / from.width;
+        double down = to.height / from.height;
+        return new Rect(to.x + (x - from.x) * across, to.y + (y - from.y) * down, width * across, height * down);
+    }
+
     public Rect moved(double dx, double dy) {
         return new Rect(x + dx, y + dy, width, height);
     }

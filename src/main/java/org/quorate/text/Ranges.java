@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -62,12 +63,17 @@ public final class Ranges {
     ///
     /// @param names at least two
     public static String compact(List<String> names) {
+        return range(names).orElseGet(() -> names.getFirst() + " and " + (names.size() - 1) + " more");
+    }
+
+    /// Returns `node1…20`, if the names are numbered without a gap.
+    public static Optional<String> range(List<String> names) {
         List<String> sorted =
                 names.stream().sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList();
         Matcher last = NUMBERED.matcher(sorted.getLast());
         return last.matches() && IntStream.range(1, sorted.size()).allMatch(i -> follows(sorted.get(i - 1), sorted.get(i)))
-                ? sorted.getFirst() + "…" + last.group(2)
-                : names.getFirst() + " and " + (names.size() - 1) + " more";
+                ? Optional.of(sorted.getFirst() + "…" + last.group(2))
+                : Optional.empty();
     }
 
     private static boolean follows(String name, String next) {

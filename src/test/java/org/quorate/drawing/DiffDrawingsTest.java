@@ -16,7 +16,6 @@ import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableState;
@@ -120,8 +119,8 @@ class DiffDrawingsTest {
     private static void check(String name, Design before, Design after) {
         DiffDrawings over = drawn(before, after);
         for (Drawing drawing : List.of(over.over(), over.before(), over.after())) {
-            for (Level level : Level.values()) {
-                assertThat(drawing.list(View.at(level.typical()), LinkSet.all()).groups()).as(name).isNotEmpty();
+            for (double zoom : List.of(1.0, 0.6, 0.39, 0.2, 0.1)) {
+                assertThat(drawing.list(View.at(zoom), LinkSet.all()).groups()).as(name).isNotEmpty();
             }
             assertThat(overlaps(drawing)).as(name).isEmpty();
         }

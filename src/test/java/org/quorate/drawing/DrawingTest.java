@@ -157,13 +157,11 @@ class DrawingTest {
     }
 
     @Test
-    void aFindingIsMarkedAtEachOfItsObjectsAndCountsOnceInASum() {
+    void aFindingIsMarkedAtEachOfItsObjects() {
         List<ElementId> subjects = List.of(Designs.id("host1"), Designs.id("node1"), Designs.id("host2"));
         Scene scene = drawing(Designs.cluster().hosts(3).design(), new Finding("A", Severity.ERROR, "", subjects, List.of(), List.of())).scene();
         assertThat(Stream.of("host1", "host2", "host3").map(host -> scene.worst(scene.arrangement().show(Designs.id(host)).orElseThrow().id())
                 .map(Map.Entry::getValue).orElse(0))).containsExactly(1, 1, 0);
-        Placed around = scene.arrangement().find(scene.arrangement().show(Designs.id("host1")).orElseThrow().parent()).orElseThrow();
-        assertThat(scene.worstInside(around.box())).contains(Map.entry(Severity.ERROR, 1));
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Palette;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.TextMeasure;
@@ -73,9 +72,9 @@ public final class Legibility {
         }
     }
 
-    /// A frame that has room for a word has one, or a sign; the map is without.
+    /// A frame that has room for a word has one, or a sign.
     private void frame(Group group) {
-        boolean says = list.view().level() == Level.MAP || group.layer() != Group.Layer.ELEMENTS
+        boolean says = group.layer() != Group.Layer.ELEMENTS
                 || group.shapes().stream()
                         .anyMatch(shape -> shape instanceof Shape.Text || shape instanceof Shape.Glyph || shape instanceof Shape.Line);
         // a frame around devices has them in it

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
-import org.quorate.drawing.scene.NameSizes;
 import org.quorate.drawing.scene.NetworkColours;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;
@@ -95,11 +94,5 @@ class ZoomedOutTest {
         assertThat(new Drawing(SCENE, FONTS).lines(View.at(1), LinkSet.of(Set.of(id("r2n7")))))
                 .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE && NetworkColours.isOfNetwork(link.ink())).hasSize(2)
                 .allSatisfy(link -> assertThat(link.route()).hasSize(2));
-    }
-
-    @Test
-    void aNameInTwoRowsIsDividedBetweenWords() {
-        assertThat(NameSizes.twoRows("rack21", 26)).containsExactly("rack", "21");
-        assertThat(NameSizes.twoRows("rack21", 60)).isEmpty();
     }
 }

@@ -4,12 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
-import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
@@ -17,7 +15,6 @@ import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
-import org.quorate.layout.Box;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 
@@ -51,25 +48,12 @@ record Miniature(Rect bounds, List<Shape> shapes) {
         Stream<Shape> boxes = list.groups().stream().flatMap(group -> group.shapes().stream()
                 .map(shape -> group.layer() == Group.Layer.LINKS && shape instanceof Shape.Line line ? asFill(line, cable) : shape))
                 .filter(shape -> shape instanceof Shape.Fill || shape instanceof Shape.Frame);
-        return new Miniature(list.bounds(), Stream.concat(boxes, guestsWithoutRoom(scene, view)).toList());
+        return new Miniature(list.bounds(), boxes.toList());
     }
 
     private static Shape asFill(Shape.Line line, double width) {
         Rect ends = new Rect(line.x1(), line.y1(), 0, 0).union(new Rect(line.x2(), line.y2(), 0, 0));
         return new Shape.Fill(ends.grown(width / 2), line.ink());
-    }
-
-    /// A host that holds little is too low for squares at this zoom.
-    private static Stream<Shape> guestsWithoutRoom(Scene scene, View view) {
-        ZoomedArrangement seen = scene.seen(view);
-        return seen.in(scene.arrangement().bounds()).stream().filter(host -> host.kind() == Box.Kind.HOST && seen.children(host).isEmpty())
-                .flatMap(host -> {
-                    Rect room = host.bounds();
-                    double side = room.height() / 3;
-                    long guests = host.box().children().stream().filter(child -> child.kind() == Box.Kind.VM).count();
-                    return LongStream.range(0, Math.min(guests, (long) (room.width() / side / 1.5) - 1)).mapToObj(i -> new Shape.Fill(
-                            new Rect(room.x() + side * (0.75 + 1.5 * i), room.bottom() - 1.4 * side, side, side), Token.GUEST));
-                });
     }
 
     List<String> lines() {

@@ -15,7 +15,6 @@ import org.quorate.drawing.scene.LineParts;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -138,8 +137,8 @@ final class Detours {
             } else {
                 lines.add(box.bounds());
                 writing(box).forEach(walls::add);
-                if (view.spare() && box.kind() == Kind.HOST && !StandingTags.isFilled(box, view)) {
-                    walls.add(StandingTags.row(box, view));
+                if (view.spare() && box.kind() == Kind.HOST && StandingTags.hasRow(box, seen)) {
+                    walls.add(StandingTags.row(box, seen));
                 }
             }
         }
@@ -165,7 +164,7 @@ final class Detours {
         double first = seen.children(box).stream().mapToDouble(child -> child.bounds().y()).min().orElse(all.bottom());
         Rect heading = new Rect(all.x(), all.y(), all.width(), Math.clamp(first - all.y(), 0, Sizes.HOST_HEADER * view.unit()));
         double foot = Sizes.foot(box.box()) * view.unit();
-        return box.kind() == Kind.HOST && view.level().compareTo(Level.OVERVIEW) >= 0
+        return box.kind() == Kind.HOST && !seen.detail().isOverview()
                 ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width() - box.box().cabling().width(), foot))
                 : Stream.of(heading);
     }

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.TextMeasure;
@@ -38,7 +38,7 @@ record FeedChips(Scene scene, Directory directory, TextMeasure measure) {
 
     Stream<Group> draw(View view, List<Link> drawn) {
         Set<BoxId> wired = drawn.stream().map(Link::id).collect(Collectors.toSet());
-        boolean hostsShowSupplies = view.level() != Level.NAMES;
+        boolean hostsShowSupplies = view.isFull() || scene.seen(view).detail().has(Detail.Extra.FEEDS);
         boolean hasRoom = view.zoom() >= Pixels.LEAST_ZOOM_FOR_CHIPS;
         List<Group> chips = new ArrayList<>();
         for (Placed box : scene.seen(view).boxes()) {

@@ -20,7 +20,6 @@ import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
@@ -276,7 +275,7 @@ final class FenceLinks {
     Stream<Group> chips(View view, Optional<Set<BoxId>> wanted) {
         ZoomedArrangement seen = scene.seen(view);
         Chips chips = new Chips(measure, seen, view);
-        return view.level() == Level.MAP ? Stream.empty() : rows().flatMap(row -> machine(row, seen).stream()
+        return rows().flatMap(row -> machine(row, seen).stream()
                 .filter(machine -> !machine.isClosed() && (machine.kind() == Kind.HOST || machine.kind() == Kind.VM)
                         && chips.areShown(machine, row.ways().size()))
                 .filter(machine -> wanted.map(boxes -> boxes.contains(machine.id())).orElse(true))

@@ -17,13 +17,13 @@ import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Ink;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Shape.Anchor;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableState;
+import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -94,7 +94,7 @@ public final class LinkLook {
                 .flatMap(end -> seen.at(end.x(), end.y()).stream().filter(box -> box.bounds().grown(-0.5).contains(end.x(), end.y())))
                 .filter(box -> Captions.layer(box.kind()) == Group.Layer.ELEMENTS).distinct().toList();
         LineParts.parts(route).forEach(part -> inside(link, part, around, seen, shapes));
-        if (view.level().compareTo(Level.NAMES) >= 0) {
+        if (seen.detail().names(Box.Kind.HOST)) {
             double unit = view.isFull() ? 1 : SMALL * view.unit();
             end(link.start(), route.get(1), route.getFirst(), ink(link), unit, shapes);
             end(link.end(), route.get(route.size() - 2), route.getLast(), ink(link), unit, shapes);

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.drawing.scene.Captions;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
@@ -19,10 +20,10 @@ import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableStates;
+import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.cables.CableLine;
@@ -73,11 +74,11 @@ public final class Links {
                 new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
                 new Family(Set.of(LinkKind.FENCING), () -> overlay ? fencing.links(view, selected).stream() : Stream.empty()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
-        families.stream().filter(_ -> view.level() != Level.MAP).filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
+        families.stream().filter(_ -> seen.detail().names(Box.Kind.HOST)).filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
                 .flatMap(family -> family.links.get()).filter(link -> link.route().size() > 1)
-                .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), view) || isOf(link, selected)) : isOf(link, selected))
+                .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), seen.detail()) || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
-        if (!overlay && view.level().compareTo(Level.NAMES) >= 0) {
+        if (!overlay && seen.detail().names(Box.Kind.HOST)) {
             // A fence device that is shown has its lines; from afar, only those of the selection.
             fencing.links(view, selected).stream().filter(link -> link.route().size() > 1 && (view.isFull() || isOf(link, selected)))
                     .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
@@ -108,8 +109,8 @@ public final class Links {
         return known;
     }
 
-    private static boolean isShownForAll(LinkKind kind, View view) {
-        return CABLES.contains(kind) || view.level().compareTo(kind == LinkKind.LOCATION ? Level.NAMES : Level.OVERVIEW) >= 0;
+    private static boolean isShownForAll(LinkKind kind, Detail detail) {
+        return CABLES.contains(kind) || (kind == LinkKind.LOCATION ? detail.names(Box.Kind.VM) : !detail.isOverview());
     }
 
     /// The pointer is over some site or rack most of the time, so these dim no cables.
@@ -123,13 +124,16 @@ public final class Links {
 
     /// The chips of machines that an overlay or the selection shows, or the pins of resources.
     public Stream<Group> chips(View view, LinkSet wanted, List<Link> drawn) {
+        if (!scene.seen(view).detail().names(Box.Kind.HOST)) {
+            return Stream.empty();
+        }
         if (wanted.kinds().contains(LinkKind.FENCING)) {
             return fencing.chips(view, Optional.empty());
         }
-        if (wanted.kinds().contains(LinkKind.LOCATION) && view.level() != Level.MAP) {
+        if (wanted.kinds().contains(LinkKind.LOCATION)) {
             return pins.draw(view);
         }
-        if (wanted.kinds().contains(LinkKind.POWER_A) && view.level() != Level.MAP) {
+        if (wanted.kinds().contains(LinkKind.POWER_A)) {
             return feeds.draw(view, drawn);
         }
         Set<BoxId> ends = drawn.stream().filter(link -> link.kind() == LinkKind.FENCING).flatMap(link -> link.ends().stream()).collect(Collectors.toSet());

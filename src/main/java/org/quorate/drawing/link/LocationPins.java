@@ -9,7 +9,6 @@ import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
@@ -45,12 +44,11 @@ record LocationPins(Scene scene, Directory directory, TextMeasure measure) {
                 .map(pinned -> pin(pinned.getKey(), pinned.getValue(), view));
     }
 
-    /// On the left edge, beside the name; on a square, over its icon.
+    /// On the left edge, beside the name.
     private Group pin(Placed placed, boolean isExclusive, View view) {
         Rect box = placed.bounds();
         double size = SIZE * view.unit();
-        boolean isSquare = box.width() <= (Pixels.SQUARE + 1) * view.unit();
-        Rect place = new Rect((isSquare ? box.centerX() : box.x() - view.unit()) - size / 2,
+        Rect place = new Rect(box.x() - view.unit() - size / 2,
                 box.y() + Math.min(box.height() / 2, 10.5 * view.unit()) - size / 2, size, size);
         Pen pen = new Pen(view, measure, place);
         pen.fill(0, 0, SIZE, SIZE, Token.LOCATION);

@@ -21,14 +21,12 @@ import org.quorate.model.Diagram.Point;
 public final class MoveLinks {
 
     private final ZoomedArrangement seen;
-    private final View view;
     private final boolean toRow;
     private final Detours detours;
 
     /// @param toRow whether an arrow points at the row that says what has arrived
     public MoveLinks(ZoomedArrangement seen, View view, boolean toRow) {
         this.seen = seen;
-        this.view = view;
         this.toRow = toRow;
         detours = new Detours(seen, view);
     }
@@ -45,7 +43,8 @@ public final class MoveLinks {
     }
 
     private Link link(Standings.Move move, Placed from, Placed to, List<Link> others) {
-        Optional<Double> row = toRow && !move.isDrawn() ? Optional.of(StandingTags.row(to, view).centerY()) : Optional.empty();
+        Optional<Double> row = toRow && !move.isDrawn() && StandingTags.hasRow(to, seen)
+                ? Optional.of(StandingTags.row(to, seen).centerY()) : Optional.empty();
         Routes routes = new Routes(seen);
         // what is walled in by its neighbours leaves from its machine
         List<Point> route = Stream.of(from, routes.outer(from)).distinct().filter(start -> !start.bounds().contains(to.bounds()))

@@ -1,13 +1,10 @@
 package org.quorate.drawing.look;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.drawing.scene.Directory;
-import org.quorate.drawing.scene.NameSizes;
 import org.quorate.drawing.scene.Scene;
-import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
@@ -40,15 +37,6 @@ public final class BoxNames {
     /// Writes the name between x and a limit. Returns where it ends, or x if nothing fits.
     double write(Placed placed, double x, double baseline, Font font, double right, Pen pen) {
         return fitted(placed, font, right - x, pen).map(text -> pen.whole(x, baseline, text, font, Token.INK, right + 1)).orElse(x);
-    }
-
-    /// Writes a name in two rows if it fits only so, and the box is high enough. Returns whether it did.
-    boolean writeInTwoRows(Placed placed, double x, double width, double height, Pen pen) {
-        List<String> rows = height < 2 * Summary.ROW + 2 ? List.of() : NameSizes.twoRows(of(placed), width);
-        for (int i = 0; i < rows.size(); i++) {
-            pen.whole(x, (i + 1) * Summary.ROW - 0.5, rows.get(i), NameSizes.NAME, Token.INK, x + width + 1);
-        }
-        return !rows.isEmpty();
     }
 
     private Abbreviations collect(Kind kind) {

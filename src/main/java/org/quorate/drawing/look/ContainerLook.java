@@ -9,21 +9,15 @@ import java.util.Optional;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.scene.Directory;
-import org.quorate.drawing.scene.NameSizes;
-import org.quorate.drawing.scene.PlaceHead;
 import org.quorate.drawing.scene.Scene;
-import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Icon;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.model.ElementId;
 import org.quorate.model.PowerFeed;
@@ -48,14 +42,6 @@ public final class ContainerLook implements Look {
     public void draw(Placed placed, Pen pen) {
         boolean site = placed.kind() == Kind.SITE;
         pen.ground(site ? Token.SITE : Token.RACK, site ? Token.SITE_LINE : Token.RACK_LINE);
-        if (pen.view().isFull()) {
-            heading(placed, pen);
-        } else {
-            scene.seen(pen.view()).title(placed).ifPresentOrElse(title -> folded(placed, title, pen), () -> tile(placed, names.of(placed), pen));
-        }
-    }
-
-    private void heading(Placed placed, Pen pen) {
         boolean folded = placed.box().folded();
         pen.icon(6, 6, 16, folded ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
         pen.icon(24, 6, 16, icon(placed), Token.MUTED);
@@ -74,46 +60,6 @@ public final class ContainerLook implements Look {
 
     private static Icon icon(Placed placed) {
         return placed.kind() == Kind.SITE ? Icon.SITE : Icon.RACK;
-    }
-
-    /// The name has all the room that the lines leave free.
-    private void folded(Placed placed, Rect title, Pen pen) {
-        double left = PlaceHead.BESIDE_TITLE;
-        double right = title.width() / pen.view().unit();
-        if (pen.height() >= Pixels.LINE - 0.5 && !names.writeInTwoRows(placed, left, right - left, title.height() / pen.view().unit(), pen)) {
-            names.write(placed, left, Summary.ROW - 0.5, NameSizes.NAME, right, pen);
-        }
-    }
-
-    /// Seen from farther away: name, then what is inside, as far as the free strip at the head has room.
-    private void tile(Placed placed, String name, Pen pen) {
-        double unit = pen.view().unit();
-        List<Placed> inside = scene.seen(pen.view()).children(placed);
-        double free = inside.stream().filter(child -> child.bounds().x() < placed.bounds().x() + Sizes.TITLE)
-                .mapToDouble(child -> child.bounds().y() - placed.bounds().y()).min().orElse(placed.bounds().height()) / unit;
-        if (free < 11) {
-            return;
-        }
-        double baseline = Math.min(free, 21) / 2 + 3.8;
-        double right = pen.view().level().compareTo(Level.NAMES) < 0 || placed.isClosed() ? pen.right() - 6 : Math.min(pen.right() - 6, Sizes.TITLE / unit);
-        Font font = Font.text(free < 15 || pen.view().level() == Level.MAP ? 10 : 11.5, Weight.SEMI_BOLD);
-        // The gutter of a rack stays free for the lines of networks.
-        double gutter = placed.kind() == Kind.RACK && !inside.isEmpty() && pen.view().level() != Level.MAP ? Sizes.GUTTER / unit : 0;
-        double left = Math.max(5, gutter);
-        if (pen.view().level().compareTo(Level.NAMES) >= 0 && Math.max(34, gutter + 18) + pen.textWidth(name, font) <= right) {
-            boolean folds = pen.view().level() == Level.OVERVIEW;
-            if (folds) {
-                pen.icon(1, baseline - 11, 14, placed.box().folded() ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
-            }
-            double icon = Math.max(gutter, folds ? 15 : 6);
-            pen.icon(icon, baseline - 11, 14, icon(placed), Token.MUTED);
-            left = icon + 18;
-        }
-        double x = names.write(placed, left, baseline, font, right, pen);
-        List<String> tally = tally(placed.box());
-        if (pen.view().level().compareTo(Level.NAMES) >= 0) {
-            pen.parts(x + 8, baseline, tally, Font.text(10, Weight.REGULAR), Token.MUTED, right);
-        }
     }
 
     /// The votes inside a folded container.

@@ -9,9 +9,7 @@ import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Icon;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
@@ -25,10 +23,6 @@ import org.quorate.model.SharedStorage.Lun;
 
 /// Shared storage, quorum device, fence devices.
 public final class EquipmentLook implements Look {
-
-    /// widths in a fence device seen from farther away, in pixels
-    private static final double SHIELD = 11;
-    private static final double LEAST_NAME = 48;
 
     private static final Font DETAIL = Font.text(10.5, Weight.REGULAR);
     private static final Font VOLUME = Font.text(11.5, Weight.MEDIUM);
@@ -51,37 +45,10 @@ public final class EquipmentLook implements Look {
         }
     }
 
-    /// Ground, icon and name, as far as the level shows them.
-    ///
-    /// @return whether there is room for more
-    private boolean heading(Token ground, Token kind, Icon icon, Placed placed, double right, Pen pen) {
-        pen.ground(ground, Token.HOST_LINE);
-        if (pen.view().isFull()) {
-            pen.icon(12, 12, 20, icon, kind);
-            names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
-        } else if (pen.view().level() != Level.MAP && pen.height() >= Pixels.LINE - 2) {
-            double middle = Math.min(pen.height() / 2, 12);
-            double left = 8;
-            String name = names.of(placed);
-            Font font = Font.text(pen.view().level() == Level.SQUARES ? 10 : 11.5, Weight.SEMI_BOLD);
-            if (29 + pen.textWidth(name, font) <= pen.right() - 4 && pen.height() >= 18) {
-                pen.icon(8, middle - 7.5, 15, icon, kind);
-                left = 29;
-            }
-            if (pen.whole(left, middle + 4, name, font, Token.INK, pen.right() - 4) == left
-                    && pen.whole(6, middle + 4, name, Font.text(10, Weight.SEMI_BOLD), Token.INK, pen.right() - 2) == 6
-                    && (pen.width() < 60 || names.write(placed, 6, middle + 4, Font.text(10, Weight.SEMI_BOLD), pen.right() - 2, pen) == 6)) {
-                pen.icon(Math.max(4, pen.width() / 2 - 6), middle - 6, 12, icon, kind);
-            }
-        }
-        return pen.view().isFull();
-    }
-
-    /// Seen from farther away: a second line where it has room.
-    private static void second(String text, Pen pen) {
-        if (pen.view().level() != Level.MAP && pen.height() >= 34) {
-            pen.whole(8, 31, text, Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
-        }
+    private void heading(Token kind, Icon icon, Placed placed, double right, Pen pen) {
+        pen.ground(Token.HOST, Token.HOST_LINE);
+        pen.icon(12, 12, 20, icon, kind);
+        names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
     }
 
     /// The machine that serves a storage, or the storage whose volumes it mirrors.
@@ -94,10 +61,7 @@ public final class EquipmentLook implements Look {
 
     private void storage(Placed placed, SharedStorage storage, Pen pen) {
         double width = pen.width() - placed.box().cabling().width();
-        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, placed, width - 8, pen)) {
-            second(role(storage), pen);
-            return;
-        }
+        heading(Token.STORAGE_K, Icon.STORAGE, placed, width - 8, pen);
         pen.parts(40, 36, Stream.concat(Stream.of(role(storage)), storage.protocol().stream()).toList(), DETAIL, Token.MUTED, width - 8);
         double y = Sizes.STORAGE_HEADER + 10;
         for (Lun lun : storage.luns()) {
@@ -145,14 +109,11 @@ public final class EquipmentLook implements Look {
     }
 
     private void quorumDevice(Placed placed, QuorumDevice device, Pen pen) {
-        if (pen.view().isFull() && pen.height() <= Sizes.SERVICE) {
+        if (pen.height() <= Sizes.SERVICE) {
             inMachine(placed, pen);
             return;
         }
-        if (!heading(Token.HOST, Token.QDEVICE, Icon.QUORUM_DEVICE, placed, pen.width() - 8, pen)) {
-            second("quorum device", pen);
-            return;
-        }
+        heading(Token.QDEVICE, Icon.QUORUM_DEVICE, placed, pen.width() - 8, pen);
         List<String> parts = new ArrayList<>(List.of("quorum device", votes()));
         device.host().filter(host -> !host.equals(device.name())).ifPresent(parts::add);
         pen.parts(40, 36, parts, DETAIL, Token.MUTED, pen.width() - 6);
@@ -177,31 +138,13 @@ public final class EquipmentLook implements Look {
 
     private void fenceDevice(Placed placed, Primitive device, Pen pen) {
         pen.ground(Token.SERVICE, Token.FENCE);
-        if (pen.view().isFull()) {
-            boolean wide = 36 + pen.textWidth(device.name(), Font.text(11.5, Weight.SEMI_BOLD)) <= pen.width();
-            double left = wide ? 32 : 10;
-            if (wide) {
-                pen.icon(11, 6, 16, Icon.FENCE_DEVICE, Token.FENCE);
-            }
-            names.write(placed, left, 18, Font.text(11.5, Weight.SEMI_BOLD), pen.width() - 4, pen);
-            boolean stopped = device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
-            pen.whole(left, 33, stopped ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
-        } else if (pen.height() >= Pixels.LINE - 2) {
-            fenceCell(placed, pen);
+        boolean wide = 36 + pen.textWidth(device.name(), Font.text(11.5, Weight.SEMI_BOLD)) <= pen.width();
+        double left = wide ? 32 : 10;
+        if (wide) {
+            pen.icon(11, 6, 16, Icon.FENCE_DEVICE, Token.FENCE);
         }
-    }
-
-    /// The whole name if it fits. Else the shield goes before an abbreviation, which may look like the name of the device's node.
-    private void fenceCell(Placed placed, Pen pen) {
-        Font font = Font.text(10, Weight.MEDIUM);
-        double left = Math.max(6, pen.left() + 2);
-        double right = pen.right() - 3.05;
-        double width = pen.textWidth(names.of(placed), font);
-        boolean roomy = right - left >= SHIELD + LEAST_NAME;
-        if (left + SHIELD + width <= right || left + width > right && roomy || names.fitted(placed, font, right - left, pen).isEmpty()) {
-            pen.icon(left - 1, pen.height() / 2 - 5.5, 11, Icon.FENCE_DEVICE, Token.FENCE);
-            left += SHIELD;
-        }
-        names.write(placed, left, pen.height() / 2 + 3.7, font, right, pen);
+        names.write(placed, left, 18, Font.text(11.5, Weight.SEMI_BOLD), pen.width() - 4, pen);
+        boolean stopped = device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
+        pen.whole(left, 33, stopped ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
     }
 }

@@ -3,17 +3,14 @@ package org.quorate.drawing.look;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
-import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
-import org.quorate.drawing.shape.View;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -26,7 +23,6 @@ public final class HostLook implements Look {
     private final BoxNames names;
     private final PortRow portRow;
     private final boolean hasShields;
-    private final HostTile tile;
 
     public HostLook(Scene scene, Directory directory, BoxNames names, Prospect prospect) {
         this.scene = scene;
@@ -34,39 +30,16 @@ public final class HostLook implements Look {
         this.names = names;
         this.portRow = new PortRow(scene, directory, prospect.now().moves());
         this.hasShields = prospect.hasShields();
-        this.tile = new HostTile(scene, directory, names, hasShields);
     }
 
     @Override
     public void draw(Placed placed, Pen pen) {
         ElementId id = placed.id().element().orElseThrow();
-        Token kind = color(directory.role(id));
         Optional<Node> node = directory.node(id);
         boolean aside = node.filter(present -> directory.isStandby(present) || directory.isInMaintenance(present)).isPresent();
         pen.ground(aside ? Token.HOVER : Token.HOST, Token.HOST_LINE);
-        if (pen.view().isFull()) {
-            full(placed, id, kind, node, pen);
-        } else {
-            tile.draw(placed, kind, node, pen);
-        }
-    }
-
-    /// The width that the vote and the shield take at the right of a heading, in pixels.
-    public double vote(Placed placed, View view) {
-        return tile.signs(placed, placed.id().element().flatMap(directory::node), view);
-    }
-
-    static Token color(MachineRole role) {
-        return switch (role) {
-            case MEMBER -> Token.MEMBER;
-            case REMOTE -> Token.REMOTE;
-            case GUEST -> Token.GUEST;
-            case OPAQUE, OUTSIDE -> Token.OPAQUE;
-        };
-    }
-
-    private void full(Placed placed, ElementId id, Token kind, Optional<Node> node, Pen pen) {
-        pen.icon(11, 11, 22, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
+        RoleLook role = new RoleLook(directory.role(id));
+        pen.icon(11, 11, 22, role.hostIcon(), role.ink());
         double right = pen.width() - placed.box().cabling().width() - 6;
         double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
                 .map(found -> found.draw(pen)).orElse(right);

@@ -12,7 +12,6 @@ import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.state.Standing;
 import org.quorate.layout.Box;
@@ -28,6 +27,7 @@ public final class MachineLook implements Look {
 
     private static final double TEXT = 32;
     private static final Font DETAIL = Font.text(10, Weight.REGULAR);
+    private static final Font ROLE = Font.text(11, Weight.SEMI_BOLD);
 
     private final Scene scene;
     private final Directory directory;
@@ -46,43 +46,17 @@ public final class MachineLook implements Look {
     @Override
     public void draw(Placed placed, Pen pen) {
         ElementId id = placed.id().element().orElseThrow();
-        MachineRole role = role(id);
-        boolean square = !pen.view().isFull() && pen.width() <= Pixels.SQUARE + 1;
-        boolean crowned = crowns.isOn(placed, pen.view());
-        if (square && crowned) {
-            Crowns.draw(0, 0, pen.width(), pen);
-            return;
+        RoleLook look = RoleLook.of(placed.box(), scene, directory);
+        look.drawVm(pen);
+        if (scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent()) {
+            pen.border(Token.WARNING);
         }
-        if (square) {
-            pen.fill(0, 0, pen.width(), pen.height(), color(role));
-            pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.ON_FILL);
-            return;
-        }
-        pen.ground(role == MachineRole.OUTSIDE ? Token.HOVER : Token.VM, border(placed));
-        if (pen.view().isFull()) {
-            full(placed, id, role, pen);
-        } else if (pen.height() >= Pixels.LINE - 1) {
-            double header = scene.seen(pen.view()).children(placed).stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y())
-                    .min().orElse(placed.bounds().height()) / pen.view().unit();
-            double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 9, pen.height() / 2);
-            double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
-            if (crowned) {
-                Crowns.draw(edge - 11, middle - 5.5, 11, pen);
-                edge -= 13;
-            }
-            double x = names.write(placed, 5, middle + 3.7, Font.text(10.5, Weight.MEDIUM), edge, pen);
-            Optional<String> resource = otherName(placed);
-            if (x > 5 && resource.isPresent()) {
-                pen.whole(x + 6, middle + 3.7, resource.get(), Font.text(10, Weight.REGULAR), Token.MUTED, edge);
-            } else if (x > 5 && scene.seen(pen.view()).children(placed).isEmpty()) {
-                content(placed.box(), x + 5, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
-            }
-        }
+        texts(placed, id, look, pen);
     }
 
     /// The name of the resource that starts a VM which is not a node, unless the VM's name is part of it. Findings use that name.
-    private Optional<String> otherName(Placed placed) {
-        return placed.id().element().filter(id -> role(id) == MachineRole.OPAQUE).flatMap(directory::maker).map(Primitive::name)
+    private Optional<String> otherName(Placed placed, MachineRole role) {
+        return placed.id().element().filter(_ -> role == MachineRole.OPAQUE).flatMap(directory::maker).map(Primitive::name)
                 .filter(resource -> !resource.contains(names.of(placed)));
     }
 
@@ -92,25 +66,13 @@ public final class MachineLook implements Look {
                 .map(service -> ServiceLook.icon(service, scene.facts())).orElse(Icon.VM);
     }
 
-    private MachineRole role(ElementId id) {
-        return scene.topology().find(id, Primitive.class).map(primitive -> primitive.guestNode().isPresent() ? MachineRole.GUEST : MachineRole.OPAQUE)
-                .orElseGet(() -> directory.role(id));
-    }
-
-    static Token color(MachineRole role) {
-        return role == MachineRole.OUTSIDE ? Token.DIM : HostLook.color(role);
-    }
-
-    private Token border(Placed placed) {
-        boolean nowhere = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent();
-        return nowhere ? Token.WARNING : Token.VM_LINE;
-    }
-
-    private void full(Placed placed, ElementId id, MachineRole role, Pen pen) {
+    private void texts(Placed placed, ElementId id, RoleLook look, Pen pen) {
+        MachineRole role = look.role();
         Optional<Node> voter = directory.node(id).filter(node -> node.kind() != Node.Kind.GUEST);
-        boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
+        boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent()
+                || otherName(placed, role).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
-        pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
+        pen.icon(9, placed.compact() ? middle - 8 : 10, 16, look.vmIcon(), look.ink());
         Optional<NodeShield> shield = voter.filter(_ -> prospect.hasShields()).flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
         double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
@@ -124,16 +86,19 @@ public final class MachineLook implements Look {
         }
         double second = 29.5 + (pen.view().text(10) - 10) / 2;
         if (voter.isPresent()) {
-            List<String> parts = Stream.concat(directory.roleAndVotes(voter.get()).stream(), directory.address(id).stream()).toList();
-            pen.parts(TEXT, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
+            double afterRole = pen.whole(TEXT, second, role.term(), ROLE, look.ink(), pen.width() - 6);
+            List<String> parts = Stream.concat(Stream.of(Directory.voteWords(directory.votes(voter.get()))), directory.address(id).stream()).toList();
+            pen.parts(afterRole + 6, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
             ports(id, 10, pen.height() - 9, pen);
             return;
         }
-        if (pen.textEnd(right, middle + 4, otherName(placed).map("resource "::concat).orElse(role.term()), DETAIL, Token.MUTED, x) == right) {
-            pen.textEnd(right, middle + 4, word(role), DETAIL, Token.MUTED, x);
+        double beforeRole = pen.textEnd(right, middle + 4, role.term(), ROLE, look.ink(), x);
+        if (beforeRole == right) {
+            beforeRole = pen.textEnd(right, middle + 4, word(role), ROLE, look.ink(), x);
         }
-        double end = ports(id, TEXT, second, pen);
-        directory.address(id).ifPresent(address -> pen.whole(end, second, address, DETAIL, Token.MUTED, pen.width() - 6));
+        Optional<String> resource = otherName(placed, role);
+        List<String> parts = Stream.concat(resource.map("resource "::concat).stream(), directory.address(id).stream()).toList();
+        pen.parts(ports(id, TEXT, second, pen), second, parts, DETAIL, Token.MUTED, pen.width() - 6);
     }
 
     private List<Port> ports(ElementId id) {

@@ -7,12 +7,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
@@ -46,21 +48,31 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     }
 
     /// Returns the shield at a point of a card.
-    public static Optional<NodeShield> at(double x, double y, Placed card, View view, Facts facts) {
-        if (y > top(card) + (SIGN + 4) * view.unit()) {
+    public static Optional<NodeShield> at(double x, double y, Placed card, ZoomedArrangement seen, Facts facts) {
+        boolean isShown = seen.view().isFull() || card.kind() == Box.Kind.HOST && !seen.detail().isOverview();
+        if (!isShown || y > top(card) + (SIGN + 4) * seen.view().unit()) {
             return Optional.empty();
         }
         return facts.nodes().all().stream()
                 .filter(node -> card.id().element().equals(node.machine()) || card.id().element().equals(Optional.of(node.element())))
                 .filter(_ -> card.id().isElement()).findFirst()
-                .filter(node -> view.isFull() || HostTile.hasRoomForShield(card, Optional.of(node), view))
                 .flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
-                .filter(found -> found.area(view).contains(x, y));
+                .filter(found -> found.area(seen).contains(x, y));
     }
 
     /// Returns its place, and a text that names each level with its devices and its verdict.
-    public Group hint(View view) {
-        return new Group(card.id().part("shield"), String.join("\n", shield.description()), Group.Layer.LABELS, area(view), List.of());
+    public Group hint(ZoomedArrangement seen) {
+        return new Group(card.id().part("shield"), String.join("\n", shield.description()), Group.Layer.LABELS, area(seen), List.of());
+    }
+
+    /// Below the detailed level, the shield of a host is right of its mark.
+    static Rect smallArea(Placed host, ZoomedArrangement seen) {
+        double unit = seen.view().unit();
+        return seen.markArea(host).moved((Pixels.SLOT - 1) * unit, 0).grown(unit);
+    }
+
+    private Rect area(ZoomedArrangement seen) {
+        return seen.view().isFull() ? area(seen.view()) : smallArea(card, seen);
     }
 
     private static double top(Placed card) {
@@ -68,9 +80,6 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     }
 
     private Rect area(View view) {
-        if (!view.isFull()) {
-            return HostTile.shieldArea(card, view);
-        }
         double text = hasLevels() ? Math.min(shield.levels().size(), MOST_LEVELS) * LEVEL
                 : FONTS.width(words(), FONT.withSize(view.text(FONT.size()))) + 3;
         double right = card.bounds().right() - card.box().cabling().width() - 10;

@@ -10,9 +10,7 @@ import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Icon;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -44,44 +42,11 @@ public final class ServiceLook implements Look {
 
     @Override
     public void draw(Placed placed, Pen pen) {
-        if (!pen.view().isFull()) {
-            row(placed, pen);
-        } else if (placed.kind() == Box.Kind.GROUP) {
+        if (placed.kind() == Box.Kind.GROUP) {
             group(placed, pen);
         } else {
             service(placed, pen);
         }
-    }
-
-    /// Seen from farther away: sign and name, or the sign alone.
-    private void row(Placed placed, Pen pen) {
-        Element element = element(placed);
-        boolean inMachine = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.VM || parent.kind() == Box.Kind.GROUP).isPresent();
-        Icon icon = icon(element, scene.facts());
-        boolean crowned = crowns.isOn(placed, pen.view());
-        if (pen.width() <= Pixels.SQUARE + 1) {
-            pen.fill(0, 0, pen.width(), pen.height(), crowned ? Token.MEMBER : Token.SVC);
-            pen.icon(2, 2, pen.width() - 4, crowned ? Icon.PROMOTED : icon, Token.ON_FILL);
-            return;
-        }
-        boolean framed = !inMachine || pen.view().level() == Level.OVERVIEW;
-        if (framed) {
-            pen.ground(Token.SERVICE, border(placed));
-            pen.bar(2, Token.SVC);
-        }
-        double left = framed ? 6 : 3;
-        double middle = placed.kind() == Box.Kind.GROUP ? Math.min(pen.height() / 2, 9) : pen.height() / 2;
-        Font font = Font.text(10, placed.kind() == Box.Kind.GROUP ? Weight.SEMI_BOLD : Weight.REGULAR);
-        double right = pen.right() - 3;
-        if (crowned) {
-            Crowns.draw(left, middle - 5.5, 11, pen);
-            left += 15;
-        } else if (left + 15 + pen.textWidth(names.of(placed), font) <= right || names.fitted(placed, font, right - left, pen).isEmpty()) {
-            pen.icon(left, middle - 5.5, 11, icon, Token.SVC);
-            left += 15;
-        }
-        // In a low row, descenders would touch the frame.
-        names.write(placed, left, framed ? Math.min(middle + 3.6, pen.height() - 2.9) : middle + 3.6, font, right, pen);
     }
 
     private void group(Placed placed, Pen pen) {

@@ -8,9 +8,10 @@ import java.util.Set;
 import org.quorate.drawing.look.StandingTags.Style;
 import org.quorate.drawing.scene.NetworkColours;
 import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Ink;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Shape;
@@ -29,14 +30,16 @@ public final class StandingLook {
 
     private static final double HATCH_PX = 6;
     private static final Set<Token> KINDS = EnumSet.of(Token.MEMBER, Token.REMOTE, Token.GUEST, Token.OPAQUE, Token.FENCE, Token.QDEVICE, Token.STORAGE_K, Token.SVC,
-            Token.STORAGE, Token.POWER, Token.ON_FILL, Token.MUTED, Token.OK, Token.VM_LINE,
+            Token.STORAGE, Token.POWER, Token.MUTED, Token.OK,
             Token.SERVICE_LINE);
 
+    private final Scene scene;
     private final Prospect prospect;
     private final StandingTags tags;
     private final TextMeasure measure;
 
-    public StandingLook(Prospect prospect, TextMeasure measure, BoxNames names) {
+    public StandingLook(Scene scene, Prospect prospect, TextMeasure measure, BoxNames names) {
+        this.scene = scene;
         this.prospect = prospect;
         this.tags = new StandingTags(measure, names::of);
         this.measure = measure;
@@ -56,17 +59,20 @@ public final class StandingLook {
         }
         switch (state) {
             case DEAD, FENCED, UNFENCEABLE -> {
-                hatch(pen, placed);
+                if (view.isFull() && scene.seen(view).departed(placed).isEmpty()) {
+                    hatch(pen, placed);
+                }
                 pen.strongFrame(Token.ERROR);
             }
-            case MOVED -> {
-                // from afar the row of a service stands so close below the name of its machine that a frame would cut that
-                if (placed.kind() != Box.Kind.SERVICE || view.level() != Level.NAMES) {
-                    pen.border(Token.DIM);
+            case MOVED -> pen.border(Token.DIM);
+            case WAITING, STARTING, RECOVERED -> {
+                if (view.isFull() && scene.seen(view).changed().move(placed.id()).isEmpty()) {
+                    pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
+                } else {
+                    pen.strongFrame(Token.RECOVER);
                 }
             }
-            case WAITING, STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
-            case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
+            case UNQUORATE -> pen.fill(0, view.isFull() ? 0 : -1, pen.width(), pen.px(view.isFull() ? 6 : 3), Token.ERROR);
             case CUT_OFF, DEGRADED, RESTING -> pen.strongFrame(Token.WARNING);
             case BLOCKED, LOST, UNAVAILABLE -> pen.strongFrame(Token.ERROR);
         }
@@ -104,37 +110,35 @@ public final class StandingLook {
     private static void hatch(Pen pen, Placed placed) {
         double top = switch (placed.kind()) {
             case SITE, RACK -> Sizes.HEADER;
-            case HOST -> pen.view().isFull() ? Sizes.HOST_HEADER : Pixels.HOST_HEADER;
-            case STORAGE -> Sizes.HOST_HEADER;
+            case HOST, STORAGE -> Sizes.HOST_HEADER;
             case VM -> placed.compact() ? pen.height() : Sizes.VM_HEADER;
             case ROOT, SWITCH, SITE_LINK, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
         };
         double step = Math.max(HATCH_PX, pen.px(HATCH_PX));
-        double foot = placed.box().hasFoot() && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
-        double right = pen.width() - CardPorts.labels(placed, pen.view()) / pen.view().unit() - pen.px(3);
+        double foot = placed.box().hasFoot() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
+        double right = pen.width() - CardPorts.room(placed) - pen.px(3);
         for (double y = top + step; y < pen.height() - foot; y += step) {
             pen.rule(pen.px(3), right, y, Ink.faded(Token.DIM, Token.FAILED, 0.45));
         }
     }
 
-    /// What texts leave free for the sign of a state, in pixels.
-    public double room(Placed placed, View view) {
-        boolean told = !prospect.isUndisturbed() && !Badge.isCrowded(placed, view)
-                && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
-        boolean isResource = placed.kind() == Box.Kind.SERVICE || placed.kind() == Box.Kind.GROUP;
-        return !told || !(isResource || StandingTags.isSign(placed, view)) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : StandingTags.SIGN + 2;
+    /// What texts leave free for the sign of a state at the detailed level.
+    public double room(Placed placed) {
+        boolean told = prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent();
+        return told && (placed.kind() == Box.Kind.SERVICE || placed.kind() == Box.Kind.GROUP) ? StandingTags.SIGN + 2 : 0;
     }
 
     /// The tag that says the state, and on a machine the one that says what has come to it; outlined: what would be so.
     public List<Group> tags(Placed placed, View view) {
         List<Group> found = new ArrayList<>();
+        ZoomedArrangement seen = scene.seen(view);
         Optional<Standing> now = prospect.now().of(placed.id());
         Optional<Standing> then = prospect.wouldBe(placed.id());
-        then.map(standing -> tags.state(placed, standing, Style.OUTLINED, view)).or(() -> now.map(standing -> tags.state(placed, standing, Style.SOLID, view)))
+        then.map(standing -> tags.state(placed, standing, Style.OUTLINED, seen)).or(() -> now.map(standing -> tags.state(placed, standing, Style.SOLID, seen)))
                 .ifPresent(found::add);
         if (then.or(() -> now).map(standing -> !standing.state().isOut()).orElse(true)) {
-            prospect.wouldArrive(placed.id()).map(standing -> tags.arrived(placed, standing, Style.OUTLINED, view))
-                    .or(() -> prospect.now().arrived(placed.id()).map(standing -> tags.arrived(placed, standing, Style.SOLID, view))).ifPresent(found::add);
+            prospect.wouldArrive(placed.id()).map(standing -> tags.arrived(placed, standing, Style.OUTLINED, seen))
+                    .or(() -> prospect.now().arrived(placed.id()).map(standing -> tags.arrived(placed, standing, Style.SOLID, seen))).ifPresent(found::add);
         }
         return found;
     }

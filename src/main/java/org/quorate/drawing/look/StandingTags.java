@@ -3,10 +3,11 @@ package org.quorate.drawing.look;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.drawing.scene.Summary;
+import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Shape;
@@ -26,6 +27,8 @@ public final class StandingTags {
 
     /// of a state without words, in pixels
     static final double SIGN = 13;
+    /// The side of the sign on a box that has moved, at the detailed level.
+    static final double MOVE_SIGN = 18;
     /// The space before and after the name of a site or rack, in pixels.
     private static final double HEADING_INDENT = 54;
 
@@ -46,14 +49,14 @@ public final class StandingTags {
     }
 
     /// The tag of what is so of a thing.
-    Group state(Placed placed, Standing standing, Style style, View view) {
-        return tag(placed, standing, place(placed, view, standing), "state", style, view);
+    Group state(Placed placed, Standing standing, Style style, ZoomedArrangement seen) {
+        return tag(placed, standing, place(placed, seen, standing), "state", style, seen.view());
     }
 
     /// The tag of what has come to a machine.
-    Group arrived(Placed placed, Standing standing, Style style, View view) {
-        Rect room = placed.kind() == Box.Kind.HOST && isFilled(placed, view) ? place(placed, view, standing) : row(placed, view);
-        return tag(placed, standing, room, "arrived", style, view);
+    Group arrived(Placed placed, Standing standing, Style style, ZoomedArrangement seen) {
+        Rect room = seen.view().isFull() ? row(placed, seen) : place(placed, seen, standing);
+        return tag(placed, standing, room, "arrived", style, seen.view());
     }
 
     private Group tag(Placed placed, Standing standing, Rect room, String part, Style style, View view) {
@@ -62,7 +65,7 @@ public final class StandingTags {
         Token ground = style == Style.SOLID ? state.ground() : Token.HOST;
         if (room.width() < Math.min(3 * room.height(), wanted(standing, view)) || pen.height() < view.text(10) * 1.2) {
             double side = Math.min(pen.width(), pen.height());
-            pen.fill(pen.width() - side, 0, side, pen.height(), ground);
+            pen.pill(pen.width() - side, 0, side, pen.height(), pen.radius() / 2, ground);
             pen.icon(pen.width() - side, (pen.height() - side) / 2, side, state.icon(), state.ink());
         } else {
             // a bar or a fence device is so low that it is the ground and the frame of its words itself
@@ -72,7 +75,7 @@ public final class StandingTags {
             }
             double icon = Math.min(pen.height() - (bare ? 5 : 2), 14);
             // a frame would meet the text, above all where borders are thick
-            if (!bare && pen.height() >= view.text(10) * 1.4) {
+            if (!bare && pen.height() >= view.text(10) * 1.4 && view.isFull()) {
                 frame(pen, style, state.ink());
             }
             pen.icon(4, (pen.height() - icon) / 2, icon, state.icon(), state.ink());
@@ -96,38 +99,21 @@ public final class StandingTags {
         }
     }
 
-    /// Whether there is room for the sign of a state beside a name, but for no words.
-    static boolean isSign(Placed placed, View view) {
-        boolean wide = placed.kind() == Box.Kind.HOST || placed.kind() == Box.Kind.RACK || placed.kind() == Box.Kind.SITE;
-        return !view.isFull() && (!wide || view.level().compareTo(Level.NAMES) < 0);
-    }
-
-    /// Whether a host is so low that a row at its foot would hide what runs on it.
-    public static boolean isFilled(Placed placed, View view) {
-        return !view.isFull() && !placed.isClosed() && !placed.box().children().isEmpty()
-                && placed.bounds().height() / view.unit() < Pixels.HOST_HEADER + Pixels.LINE + Pixels.SPARE_ROW;
-    }
-
     /// Where the tag of a state lies: over what the state makes pointless, never over the name.
-    private Rect place(Placed placed, View view, Standing standing) {
-        Rect box = placed.bounds();
-        double unit = view.unit();
-        if (Badge.isCell(placed, view)) {
-            return Badge.lead(placed, view);
+    private Rect place(Placed placed, ZoomedArrangement seen, Standing standing) {
+        View view = seen.view();
+        if (!view.isFull()) {
+            return hasRow(placed, seen) ? row(placed, seen) : seen.markArea(placed);
         }
-        if (Badge.isCrowded(placed, view)) {
-            return Badge.corner(placed, view);
-        }
-        if (isSign(placed, view)) {
-            double side = Math.min(Math.min((view.level() == Level.MAP ? 10 : SIGN) * unit, box.height()), box.width());
-            return new Rect(box.right() - side - Math.min(2 * unit, box.width() - side), box.y() + Math.min(2 * unit, box.height() - side), side, side);
+        Rect box = withoutPorts(placed);
+        if (seen.changed().move(placed.id()).isPresent()) {
+            double header = Math.min(box.height(), placed.kind() == Box.Kind.GROUP ? Sizes.GROUP_HEADER : Sizes.COMPACT);
+            return new Rect(box.right() - MOVE_SIGN - 4, box.y() + (header - MOVE_SIGN) / 2, MOVE_SIGN, MOVE_SIGN);
         }
         double words = wanted(standing, view);
-        box = withoutPorts(placed, view);
         return switch (placed.kind()) {
-            // over the vote
-            case HOST -> isFilled(placed, view) ? new Rect(box.right() - 21 * unit, box.y() + 3.5 * unit, 16 * unit, 16 * unit) : row(placed, view);
-            case SITE, RACK -> inHeading(placed, beside(placed, words, (view.isFull() ? 5 : 1) * unit, (view.isFull() ? 18 : 14) * unit), view);
+            case HOST -> row(placed, seen);
+            case SITE, RACK -> inHeading(placed, beside(placed, words, 5, 18), view);
             case VM -> beside(placed, words, placed.compact() ? 5 : 9, Math.min(18, box.height() - 2));
             case SERVICE, GROUP -> afterName(placed, beside(placed, words, 4, Math.min(18, box.height() - 4)), standing, view);
             case PDU -> beside(placed, words, 0, box.height()).moved(box.right() - placed.bounds().right(), 0);
@@ -140,16 +126,22 @@ public final class StandingTags {
         };
     }
 
+    /// Whether a box has a row for a tag with words.
+    public static boolean hasRow(Placed placed, ZoomedArrangement seen) {
+        return seen.view().isFull() || seen.changed().tagged().containsKey(placed.id()) && !Summary.isCell(placed);
+    }
+
     /// the row that a machine keeps free; else the second line of a host, and the lowest row of a guest
-    public static Rect row(Placed placed, View view) {
+    public static Rect row(Placed placed, ZoomedArrangement seen) {
         Rect box = placed.bounds();
-        if (placed.kind() != Box.Kind.HOST) {
-            double height = Math.min(18 * view.unit(), box.height());
-            return new Rect(box.x() + 8 * view.unit(), box.bottom() - height - 2, box.width() - 16 * view.unit(), height);
+        if (!seen.view().isFull()) {
+            Rect at = box.scaled(seen.view().zoom());
+            return new Rect(at.x() + 2, at.bottom() - Pixels.TAG_ROW, at.width() - seen.portLabelWidth(placed) - 4, Pixels.TAG_ROW - 2)
+                    .scaled(seen.view().unit());
         }
-        if (!view.isFull()) {
-            double height = Math.min((Pixels.SPARE_ROW - 2) * view.unit(), box.height() / 2);
-            return new Rect(box.x() + 5 * view.unit(), box.bottom() - height - view.unit(), withoutPorts(placed, view).width() - 7 * view.unit(), height);
+        if (placed.kind() != Box.Kind.HOST) {
+            double height = Math.min(18, box.height());
+            return new Rect(box.x() + 8, box.bottom() - height - 2, box.width() - 16, height);
         }
         if (placed.isClosed() || placed.box().rows() == 0) {
             return new Rect(box.x() + 36, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - CardPorts.room(placed) - 42, 17);
@@ -167,9 +159,9 @@ public final class StandingTags {
     }
 
     /// Returns a box without the labels of its ports.
-    private static Rect withoutPorts(Placed placed, View view) {
+    private static Rect withoutPorts(Placed placed) {
         Rect box = placed.bounds();
-        return new Rect(box.x(), box.y(), box.width() - CardPorts.labels(placed, view), box.height());
+        return new Rect(box.x(), box.y(), box.width() - CardPorts.room(placed), box.height());
     }
 
     /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.

@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.drawing.shape.View;
-import org.quorate.drawing.state.InstanceBoxes;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Arrangement;
@@ -33,7 +32,6 @@ public final class Scene {
 
     private final Design design;
     private final Facts facts;
-    private final Map<BoxId, Optional<Map.Entry<Severity, Integer>>> worstInside = new ConcurrentHashMap<>();
     /// with all fence devices
     private final ZoomedArrangement whole;
     private final Arrangement arrangement;
@@ -89,7 +87,12 @@ public final class Scene {
 
     /// The same with each resource on the node that it has at a what-if step.
     public Scene at(Snapshot step) {
-        return new Scene(design, facts, whole.next(InstanceBoxes.relocated(whole(), step), topology(), facts), List.of());
+        return new Scene(design, facts, whole.at(step), List.of());
+    }
+
+    /// The same, in which some boxes have their names at every level.
+    public Scene naming(Collection<BoxId> boxes) {
+        return new Scene(design, facts, whole.naming(boxes), marked, asked);
     }
 
     /// The same with what was found marked.
@@ -114,7 +117,8 @@ public final class Scene {
 
     /// Whether the two differ in nothing but what was found.
     public boolean hasBoxesOf(Scene other) {
-        return design == other.design && facts == other.facts && whole() == other.whole() && devices.equals(other.devices);
+        return design == other.design && facts == other.facts && whole() == other.whole() && whole.changed() == other.whole.changed()
+                && devices.equals(other.devices);
     }
 
     public Design design() {
@@ -146,18 +150,20 @@ public final class Scene {
         return Set.copyOf(findings.keySet());
     }
 
-    /// The worst severity found at a box and all that is inside of it.
-    public Optional<Map.Entry<Severity, Integer>> worstInside(Box box) {
-        return worstInside.computeIfAbsent(box.id(), _ -> sum(box));
-    }
-
-    /// A finding about several things inside counts once.
-    private Optional<Map.Entry<Severity, Integer>> sum(Box box) {
-        Set<Finding> inside = Collections.newSetFromMap(new IdentityHashMap<>());
-        if (!findings.isEmpty()) {
-            box.all().forEach(each -> inside.addAll(findings.getOrDefault(each.id(), List.of())));
+    /// The worst severity found at a box and at its contents that a view only counts. A finding about several of them counts once.
+    public Optional<Map.Entry<Severity, Integer>> worst(Placed box, View view) {
+        if (findings.isEmpty() || Summary.is(box)) {
+            return Optional.empty();
         }
-        return worstOf(inside);
+        if (view.isFull() || box.box().isOpenPlace() || box.box().children().isEmpty()) {
+            return worst(box.id());
+        }
+        Set<BoxId> shown = seen(view).children(box).stream().map(Placed::id).collect(Collectors.toSet());
+        Set<Finding> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        found.addAll(findings.getOrDefault(box.id(), List.of()));
+        box.box().children().stream().filter(child -> !shown.contains(child.id())).flatMap(Box::all)
+                .forEach(hidden -> found.addAll(findings.getOrDefault(hidden.id(), List.of())));
+        return worstOf(found);
     }
 
     private static Optional<Map.Entry<Severity, Integer>> worstOf(Collection<Finding> found) {

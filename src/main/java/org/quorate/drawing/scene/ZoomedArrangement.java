@@ -1,53 +1,74 @@
 package org.quorate.drawing.scene;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
+import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.InstanceBoxes;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.layout.Sizes;
 import org.quorate.layout.cables.CableLine;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
-/// Where everything stands as seen at a zoom. Sites, racks and machines keep their places; what is inside of them is laid out for each
-/// level, so that its name has room. From afar, sites and racks are [folded][FoldedLayout]. Immutable; a box is laid out when it is first
-/// asked for.
+/// The boxes of an arrangement as a picture shows them at one zoom, with one [Detail]. Immutable; the contents of a box are laid out when
+/// they are first needed.
 public final class ZoomedArrangement {
-
-    /// Less than half the gap between PDUs, and between the rows of the list of networks.
-    private static final double PDU_GROWTH = 2.75;
-    private static final double LIST_GROWTH = 4.5;
+    /// The side of a mark on the corner of a box, in pixels.
+    private static final double CORNER = 9.01;
 
     private final Arrangement arrangement;
     private final Zooms zooms;
+    private final View asked;
     private final View view;
-    private final Optional<FoldedLayout> folded;
+    private final Detail detail;
+    private final Optional<OverviewLayout> overview;
     private final Map<BoxId, List<Placed>> laid = new ConcurrentHashMap<>();
 
-    private ZoomedArrangement(Zooms zooms, View view) {
+    private ZoomedArrangement(Zooms zooms, View asked) {
         this.arrangement = zooms.arrangement();
         this.zooms = zooms;
-        this.view = view;
-        folded = view.isFull() ? Optional.empty() : zooms.folded(view);
+        this.asked = asked;
+        detail = zooms.detail(asked);
+        double least = detail.isOverview() ? zooms.plan(detail).leastZoom(asked.shape()) : 0;
+        view = asked.zoom() < least ? new View(least, false, asked.spare(), asked.shape()) : asked;
+        overview = detail.isOverview() ? Optional.of(zooms.overview(detail, view)) : Optional.empty();
     }
 
     /// As it is at 100 %.
     public static ZoomedArrangement of(Arrangement arrangement, Topology topology, Facts facts) {
-        return new ZoomedArrangement(new Zooms(arrangement, new NameSizes(topology, facts), new RoutedCables(arrangement)), View.at(1));
+        return new ZoomedArrangement(new Zooms(arrangement, topology, facts, ChangedBoxes.NONE, new RoutedCables(arrangement)), View.at(1));
     }
 
     /// A later arrangement at 100 %, which keeps the lines of this one if its boxes and cables are the same.
     public ZoomedArrangement next(Arrangement changed, Topology topology, Facts facts) {
-        return new ZoomedArrangement(new Zooms(changed, new NameSizes(topology, facts), zooms.cables().next(changed)), View.at(1));
+        return new ZoomedArrangement(new Zooms(changed, topology, facts, ChangedBoxes.NONE, zooms.cables().next(changed)), View.at(1));
+    }
+
+    /// The same at 100 %, with each resource on the node that it has at a what-if step.
+    public ZoomedArrangement at(Snapshot step) {
+        Arrangement after = InstanceBoxes.relocated(arrangement, step);
+        ChangedBoxes changed = ChangedBoxes.at(StandingsReading.at(after, step), arrangement, after, zooms.directory());
+        return new ZoomedArrangement(zooms.with(after, changed), View.at(1));
+    }
+
+    /// The same at 100 %, in which some boxes have their names at every level.
+    public ZoomedArrangement naming(Collection<BoxId> boxes) {
+        return new ZoomedArrangement(zooms.with(arrangement, ChangedBoxes.of(boxes, arrangement)), View.at(1));
     }
 
     /// The same at 100 %, without the fence devices that are behind a shield.
@@ -62,49 +83,127 @@ public final class ZoomedArrangement {
 
     /// The same at another zoom.
     public ZoomedArrangement at(View next) {
-        return next.equals(view) ? this : new ZoomedArrangement(zooms, next);
+        return next.equals(asked) || next.equals(view) ? this : new ZoomedArrangement(zooms, next);
+    }
+
+    /// Returns the view for which the picture is drawn. Below the least zoom of the smallest overview, that overview only shrinks.
+    public View view() {
+        return view;
+    }
+
+    public Detail detail() {
+        return detail;
+    }
+
+    /// Returns the changes for which this picture has room.
+    public ChangedBoxes changed() {
+        return view.isFull() ? zooms.changed() : cards().changed();
+    }
+
+    private Cards cards() {
+        return zooms.cards(detail);
     }
 
     /// The lines of cables, trunks, uplinks and site links.
     public List<CableLine> cables() {
-        return folded.map(FoldedLayout::lines).orElseGet(zooms.cables()::lines);
+        return overview.map(OverviewLayout::lines).orElseGet(zooms.cables()::lines);
     }
 
-    /// The area for the name of an open site or rack, if it is folded.
+    /// The area for the name of an open site or rack in the overview.
     public Optional<Rect> title(Placed place) {
-        return folded.flatMap(layout -> layout.title(place.id()));
+        return overview.flatMap(layout -> layout.title(place.id()));
+    }
+
+    /// Returns the first row of a box below the detailed level.
+    public Heading heading(Placed box) {
+        return cards().heading(arrangement.find(box.id()).orElse(box));
+    }
+
+    /// Returns the rows of a stack or a bundle card.
+    public List<String> rows(Placed summary) {
+        Summary labels = zooms.plan(detail).summary();
+        List<Lead> bundles = summary.box().cabling().ports();
+        return bundles.isEmpty() ? List.of(labels.stackLabel(summary.box().children()))
+                : bundles.stream().map(labels::bundleLabel).toList();
+    }
+
+    /// Returns the labels of single ports, if this picture below the detailed level has room for them.
+    public Optional<PortLabels> portLabels() {
+        return detail.level() == Level.NAMES && detail.has(Detail.Extra.PORT_SWITCHES)
+                ? Optional.of(new PortLabels(detail.has(Detail.Extra.PORT_NETWORKS))) : Optional.empty();
+    }
+
+    /// Returns the width of the port labels of a card below the detailed level, in pixels.
+    public double portLabelWidth(Placed card) {
+        return portLabels().map(labels -> labels.width(card)).orElse(0.0);
+    }
+
+    /// Returns where a box has the mark of a finding, a state or a difference, below the detailed level. No name reaches there.
+    public Rect markArea(Placed box) {
+        if (Summary.isCell(box)) {
+            return box.bounds();
+        }
+        Rect at = box.bounds().scaled(view.zoom());
+        Heading heading = heading(box);
+        if (heading.right() < Pixels.SLOT) {
+            return new Rect(at.right() - 3, at.y() - CORNER + 4, CORNER, CORNER).scaled(view.unit());
+        }
+        boolean followsName = box.box().isOpenPlace() || box.kind() == Kind.TRAY || box.kind() == Kind.FENCE_STRIP;
+        double left = (followsName ? at.x() + heading.width() : at.right() - portLabelWidth(box)) - heading.right() + 1;
+        double middle = box.kind() == Kind.FENCE_STRIP ? at.bottom() - heading.height() / 2 : at.y() + headingMiddle(box);
+        return new Rect(left, middle - Pixels.ICON / 2, Pixels.ICON, Pixels.ICON).scaled(view.unit());
+    }
+
+    /// Returns the distance from the top of a box to the middle of its name below the detailed level, in pixels.
+    public double headingMiddle(Placed box) {
+        double height = box.bounds().height() * view.zoom();
+        double least = heading(box).height();
+        if (box.box().isOpenPlace()) {
+            return (detail.isOverview() ? least : Math.max(least - 1, Math.min(Sizes.HEADER * view.zoom(), Pixels.ROOMY))) / 2 + 0.5;
+        }
+        double free = changed().tagged().containsKey(box.id()) ? height - Pixels.TAG_ROW : height;
+        for (Placed child : contents(box)) {
+            free = Math.min(free, (child.bounds().y() - box.bounds().y()) * view.zoom() + 1);
+        }
+        return Math.min(free, Pixels.ROOMY) / 2;
     }
 
     /// The boxes directly inside a box of this arrangement.
     public List<Placed> children(Placed parent) {
-        List<Placed> children = arrangement.children(parent.id());
-        if (view.isFull() || children.isEmpty()) {
-            return children;
+        if (view.isFull()) {
+            return arrangement.children(parent.id());
         }
+        List<Placed> contents = contents(parent);
+        List<BoxId> departed = changed().departedFrom(parent.id()).stream().map(Placed::id).toList();
+        return departed.isEmpty() ? contents : contents.stream().filter(box -> !departed.contains(box.id())).toList();
+    }
+
+    /// Returns the former seats of the boxes that have left a host at a what-if step.
+    public List<Placed> departed(Placed host) {
+        List<Placed> seats = changed().departedFrom(host.id());
+        if (view.isFull() || seats.isEmpty()) {
+            return seats;
+        }
+        List<Placed> present = children(host);
+        return contents(host).stream().filter(box -> !present.contains(box)).toList();
+    }
+
+    private List<Placed> contents(Placed parent) {
         if (parent.box().isOpenPlace()) {
-            return folded.map(layout -> layout.children(parent.id()))
-                    .orElseGet(() -> laid.computeIfAbsent(parent.id(), _ -> children.stream().map(this::enlarged).toList()));
+            return overview.map(layout -> layout.children(parent.id())).orElseGet(() -> laid.computeIfAbsent(parent.id(),
+                    id -> arrangement.children(id).stream().map(zooms.names()::enlarged).toList()));
         }
-        return Summary.isReduced(parent) ? List.of() : laid.computeIfAbsent(parent.id(),
-                id -> new Inside(parent, follow(children, arrangement.find(id).orElse(parent).bounds(), parent.bounds()), view).boxes());
-    }
-
-    /// Low and narrow boxes grow into the gaps around them, so that they keep their names.
-    private Placed enlarged(Placed box) {
-        Rect at = box.bounds();
-        if (box.kind() == Kind.PDU || box.kind() == Kind.NETWORK) {
-            double growth = Math.clamp((Pixels.LINE * view.unit() - at.height()) / 2, 0, box.kind() == Kind.PDU ? PDU_GROWTH : LIST_GROWTH);
-            double top = box.kind() == Kind.PDU ? at.y() - growth : at.y();
-            return Inside.at(box, new Rect(at.x(), top, at.width(), at.height() + 2 * growth));
+        if (parent.compact() || (parent.box().children().isEmpty() && changed().departedFrom(parent.id()).isEmpty())) {
+            return List.of();
         }
-        return box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK ? Inside.at(box, zooms.enlarged().getOrDefault(box.id(), at))
-                : box;
-    }
-
-    /// What is inside goes with a box that stands elsewhere than at 100 %.
-    private static List<Placed> follow(List<Placed> children, Rect from, Rect to) {
-        return from.equals(to) ? children
-                : children.stream().map(child -> Inside.at(child, Inside.moved(child.bounds(), from, to))).toList();
+        if (parent.kind() != Kind.FENCE_STRIP) {
+            return laid.computeIfAbsent(parent.id(), _ -> cards().inside(parent, view.zoom(), portLabelWidth(parent)));
+        }
+        if (parent.parent().equals(BoxId.ROOT) && !laid.containsKey(parent.id())) {
+            laid.putAll(DeviceRows.of(parent, arrangement, cards(), view.zoom()));
+            laid.putIfAbsent(parent.id(), List.of());
+        }
+        return laid.getOrDefault(parent.id(), List.of());
     }
 
     /// A box, or what stands for it where it is not told apart; empty when that is the whole drawing.

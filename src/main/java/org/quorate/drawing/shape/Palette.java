@@ -41,7 +41,7 @@ public enum Palette {
 
     /// The width of a border in screen pixels. High contrast makes it thick, but not on low parts or from afar, where it would meet the texts.
     public double border(Rect around, double px, double zoom) {
-        boolean thick = this == HIGH_CONTRAST && around.height() * zoom >= Pixels.ROOMY && Level.at(zoom) == Level.FULL;
+        boolean thick = this == HIGH_CONTRAST && around.height() * zoom >= Pixels.ROOMY && zoom >= View.LEAST_FULL;
         return Math.max(px, thick ? 2 : 1);
     }
 }

@@ -7,7 +7,7 @@ import org.quorate.drawing.shape.Shape.Anchor;
 import org.quorate.drawing.shape.Shape.Dash;
 import org.quorate.layout.Rect;
 
-/// Draws one box. Coordinates and sizes count from its upper left corner, in units of 100 % at [Level#FULL], in screen pixels at every
+/// Draws one box. Coordinates and sizes count from its upper left corner, in units of 100 % at [Level#DETAILED], in screen pixels at every
 /// other level.
 public final class Pen {
 
@@ -21,22 +21,19 @@ public final class Pen {
     private final TextMeasure measure;
     private final Rect box;
     private final double unit;
-    private final double lead;
     private final double reserved;
     private final List<Shape> shapes = new ArrayList<>();
 
     public Pen(View view, TextMeasure measure, Rect box) {
-        this(view, measure, box, 0, 0);
+        this(view, measure, box, 0);
     }
 
-    /// @param lead     how much texts leave free at the left edge
     /// @param reserved how much texts leave free at the right edge
-    public Pen(View view, TextMeasure measure, Rect box, double lead, double reserved) {
+    public Pen(View view, TextMeasure measure, Rect box, double reserved) {
         this.view = view;
         this.measure = measure;
         this.box = box;
         this.unit = view.unit();
-        this.lead = lead;
         this.reserved = reserved;
     }
 
@@ -46,11 +43,6 @@ public final class Pen {
 
     public double width() {
         return box.width() / unit;
-    }
-
-    /// Where texts may begin.
-    public double left() {
-        return lead;
     }
 
     /// Where texts end.
@@ -91,7 +83,7 @@ public final class Pen {
 
     /// How many pixels of a border lie outside: a low box needs its inside for its text.
     private double outside(double px) {
-        return box.height() * view.zoom() < Pixels.ROOMY && view.level().compareTo(Level.NAMES) >= 0 ? px - 1 : 0;
+        return box.height() * view.zoom() < Pixels.ROOMY ? px - 1 : 0;
     }
 
     /// A dashed border at the edge of the whole box.
@@ -126,8 +118,8 @@ public final class Pen {
     }
 
     /// From afar, boxes are many and square corners are quicker to paint.
-    private double radius() {
-        return view.level().compareTo(Level.OVERVIEW) >= 0 ? RADIUS : 0;
+    public double radius() {
+        return view.isFull() ? RADIUS : view.zoom() >= 0.5 ? RADIUS / 2 : 0;
     }
 
     /// The bar of colour at the left edge, which says the kind.

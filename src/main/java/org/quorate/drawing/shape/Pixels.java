@@ -1,35 +1,30 @@
 package org.quorate.drawing.shape;
 
-/// Sizes and distances on the screen at every level but [Level#FULL].
+/// Sizes and distances on the screen at every level but [Level#DETAILED].
 public final class Pixels {
-
-    /// of a host: name, finding, vote
-    public static final double HOST_HEADER = 22;
-    /// the lowest part of a host that shows its supplies
-    public static final double SUPPLIES = 17;
+    /// The height of a box with one line of text.
+    public static final double ROW = 13;
+    /// The row with the name of a host, and the row with its feeds.
+    public static final double HOST_HEADER = 16;
+    public static final double FEEDS = 16;
+    /// The row at the foot of a host that states its condition in a what-if.
+    public static final double TAG_ROW = 15;
+    /// The distance between the networks and uplinks that a switch lists.
+    public static final double SWITCH_ROW = 10;
+    /// The row with the name of a site or rack.
+    public static final double TITLE = 13;
+    /// The space between the border of a box and its contents.
+    public static final double PADDING = 3;
+    /// The side of an icon or a mark, and the width that it takes beside a name.
+    public static final double ICON = 11;
+    public static final double SLOT = 13;
+    /// The distance between parallel lines of the overview.
+    public static final double TRACK = 4;
     /// The space below the badges of a host, which keeps them clear of the thick border of a state.
     public static final double BADGE_MARGIN = 3;
-    /// what a host keeps free at its foot in a what-if
-    public static final double SPARE_ROW = 19;
-    /// of a virtual machine that shows what is inside: its name
-    public static final double GUEST_HEADER = 16;
-    /// the same where its services would otherwise have no room
-    public static final double TIGHT_HEADER = 13;
-    /// the lowest box in which a line of text stands free
-    public static final double LINE = 14;
-    /// the lowest box in which a thick border leaves a line of text free
+    /// The lowest box in which a thick border leaves a line of text free.
     public static final double ROOMY = 20;
-    /// a guest without a name
-    public static final double SQUARE = 16;
-    /// between tiles
-    public static final double GAP = 4;
-    /// from a host's edge to what is inside, behind its bar
-    public static final double INSET = 8;
-    /// The space for a listed network's colour, and the least space beside a switch's name.
-    public static final double SMALL_SWATCH = 15;
-    public static final double BESIDE_NAME = 3;
-
-    /// below this zoom, a chip that overhangs its box would cover the next one
+    /// Below this zoom, a chip that overhangs its box would cover the next one.
     public static final double LEAST_ZOOM_FOR_CHIPS = 0.33;
 
     private Pixels() {

@@ -48,9 +48,9 @@ public record Standing(State state, String words, String brief, String least) {
         /// on its way up
         STARTING(Icon.UNDER_WAY, Token.WARNING, Token.WARNING_SOFT),
         /// it runs again where it is drawn
-        RECOVERED(Icon.RECOVERED, Token.RECOVER, Token.WARNING_SOFT),
+        RECOVERED(Icon.RECOVERED, Token.RECOVER, Token.RECOVER_SOFT),
         /// it runs elsewhere
-        MOVED(Icon.MOVED, Token.WARNING, Token.WARNING_SOFT),
+        MOVED(Icon.MOVED, Token.RECOVER, Token.RECOVER_SOFT),
         /// it may still run on a node that cannot be fenced, and so nowhere else
         BLOCKED(Icon.REFUSED, Token.ERROR, Token.ERROR_SOFT),
         /// it runs, but without its storage or its clients

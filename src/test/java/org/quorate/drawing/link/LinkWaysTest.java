@@ -95,7 +95,7 @@ class LinkWaysTest {
         Rect host = seen.find(from.parent()).orElseThrow().bounds();
         assertThat(route.getFirst().x()).as("a guest that is walled in leaves from its host")
                 .isIn(from.bounds().x(), from.bounds().right(), host.x());
-        assertThat(route.getLast()).isEqualTo(new Point(to.bounds().x(), StandingTags.row(to, view).centerY()));
+        assertThat(route.getLast()).isEqualTo(new Point(to.bounds().x(), StandingTags.row(to, seen).centerY()));
         assertThat(route).hasSizeLessThanOrEqualTo(6);
         assertThat(Link.length(route.get(route.size() - 2), route.getLast()) / view.unit()).as("head and shaft").isGreaterThan(16.9);
         assertThat(crossed(arrow, seen)).isEmpty();
@@ -143,7 +143,7 @@ class LinkWaysTest {
                     seen.show(host(drawing, to)).orElseThrow().id()));
         }
         assertThat(new MoveLinks(seen, view, true).after(List.of(), moves)).hasSize(4).allSatisfy(arrow -> {
-            assertThat(LineParts.parts(arrow.route())).noneMatch(StandingTags.row(from, view)::overlaps);
+            assertThat(LineParts.parts(arrow.route())).noneMatch(StandingTags.row(from, seen)::overlaps);
             assertThat(crossed(arrow, seen)).isEmpty();
         });
     }

@@ -30,7 +30,6 @@ import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Ink;
-import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Palette;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Rgb;
@@ -298,7 +297,7 @@ class StandingsTest {
         View view = View.at(0.45).withSpare(true);
         ZoomedArrangement seen = ZoomedArrangement.of(arrangement, design.topology(), facts).at(view);
         Placed host = seen.find(box("host:remote1").id()).orElseThrow();
-        Group tag = new StandingTags(FONTS, _ -> "remote1").state(host, standing, StandingTags.Style.SOLID, view);
+        Group tag = new StandingTags(FONTS, _ -> "remote1").state(host, standing, StandingTags.Style.SOLID, seen);
         assertThat(seen.children(host)).isNotEmpty().noneMatch(child -> child.bounds().overlaps(tag.bounds()));
     }
 
@@ -330,7 +329,7 @@ class StandingsTest {
         ZoomedArrangement all = Scene.of(large, known, Placement.estimate(known)).seen(View.at(1));
         for (double zoom : new double[] {0.30, 0.31, 0.32, 0.33}) {
             assertThat(all.at(View.at(zoom)).boxes()).filteredOn(placed -> placed.kind() == Box.Kind.PDU).hasSize(8)
-                    .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(PduLook.LOWEST_NAMED));
+                    .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(Pixels.ROW - 0.01));
         }
     }
 
@@ -400,26 +399,12 @@ class StandingsTest {
     @ParameterizedTest
     @EnumSource(Palette.class)
     void theNameOfAFailedPduIsReadableWhenZoomedOut(Palette palette) throws UnclearEventException {
-        double zoom = (PduLook.LOWEST_NAMED + 1) / box("pdu:pdu-a1").bounds().height();
+        double zoom = 0.6;
         List<Shape> shapes = drawn(at(play("pdu:pdu-a1"), 0), "pdu:pdu-a1", zoom).shapes();
         Rgb ground = palette.color(shapes.getFirst().ink());
 
         assertThat(shapes).filteredOn(Shape.Text.class::isInstance).isNotEmpty()
                 .allSatisfy(text -> assertThat(Contrast.of(palette.color(text.ink()), ground)).isGreaterThanOrEqualTo(4.5));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"vm:guest2", "backup-2"})
-    void theIconOfAFailedSquareIsGrey(String name) {
-        View view = View.at(Level.SQUARES.least());
-        double side = Pixels.SQUARE * view.unit();
-        Placed card = box(name);
-        Placed square = new Placed(card.box(), new Rect(0, 0, side, side), card.parent(), card.compact());
-        Standings failed = new Standings(Map.of(card.id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
-        Drawing drawing = new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(failed, Optional.empty()));
-
-        assertThat(drawing.group(square, view).shapes()).filteredOn(Shape.Glyph.class::isInstance).extracting(Shape::ink)
-                .containsExactly(Token.FAILED_INK);
     }
 
     @Test
@@ -448,7 +433,7 @@ class StandingsTest {
             if (end > service.bounds().right() - 23) {
                 break;
             }
-            assertThat(new StandingTags(FONTS, _ -> shown).state(service, standing, StandingTags.Style.SOLID, View.at(1)).bounds().x()).isGreaterThan(end);
+            assertThat(new StandingTags(FONTS, _ -> shown).state(service, standing, StandingTags.Style.SOLID, ZoomedArrangement.of(arrangement, design.topology(), facts)).bounds().x()).isGreaterThan(end);
         }
     }
 

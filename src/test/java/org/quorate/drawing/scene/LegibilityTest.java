@@ -24,7 +24,6 @@ import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.TextMeasure;
@@ -185,9 +184,6 @@ public class LegibilityTest {
         List<Placed> units = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.PDU).toList();
         assertThat(units.stream().flatMap(pdu -> drawing.group(pdu, view).shapes().stream()).filter(Shape.Text.class::isInstance)
                 .map(shape -> ((Shape.Text) shape).text())).contains("pdu-a1", "pdu-a2", "pdu-b1", "pdu-b2", "pdu-c1", "pdu-c2");
-        Placed narrow = Inside.at(units.getFirst(), new Rect(0, 0, 22 / 0.32, 14 / 0.32));
-        assertThat(drawing.group(narrow, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink, double _)
-                && ink == Token.POWER && rect.width() > 0.9 * narrow.bounds().width());
     }
 
     @Test
@@ -228,15 +224,6 @@ public class LegibilityTest {
     private static List<String> texts(Stream<Group> groups) {
         return groups.flatMap(group -> group.shapes().stream()).filter(Shape.Text.class::isInstance)
                 .map(shape -> ((Shape.Text) shape).text()).toList();
-    }
-
-    @Test
-    void powerUnitsOfEqualRacksAreAllShortenedOrNone() {
-        Drawing drawing = drawing("three-node-remotes-guests");
-        IntStream.range(330, 400).mapToObj(step -> View.at(step / 1000.0))
-                .forEach(view -> assertThat(texts(drawing.scene().seen(view).boxes()
-                        .stream().filter(placed -> placed.kind() == Box.Kind.PDU).map(pdu -> drawing.group(pdu, view))).stream()
-                        .map(text -> text.startsWith("…")).distinct()).as("at " + view.zoom()).hasSize(1));
     }
 
     @Test

@@ -98,7 +98,7 @@ final class ComparedCanvas extends Region {
     }
 
     private void moved(Viewport next) {
-        view = view.zoomed(next.zoom());
+        view = view.zoomed(next.zoom()).in(next.shape());
         requestLayout();
     }
 
@@ -183,7 +183,7 @@ final class ComparedCanvas extends Region {
         if (needsFit && width > 1 && height > 1) {
             needsFit = false;
             framing.fit();
-            view = View.at(viewport().zoom());
+            view = View.at(viewport().zoom()).in(viewport().shape());
             looked.accept(viewport());
         }
         double scale = getScene() == null || getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX();

@@ -391,7 +391,7 @@ public final class CanvasView extends Region implements DesignView {
         model.links().show(drawingPainter.lines());
         overlayPainter.paint(model, drawing, colours, scale, isFocusVisible());
         signs.update(drawing, pointer.at().flatMap(at -> drawingPainter.chipAt(at.getX(), at.getY())
-                .or(() -> model.shieldAt(at.getX(), at.getY()).filter(_ -> model.probe().isEmpty()).map(shield -> shield.hint(model.view())))));
+                .or(() -> model.shieldAt(at.getX(), at.getY()).filter(_ -> model.probe().isEmpty()).map(shield -> shield.hint(model.seen())))));
         locks.update();
     }
 

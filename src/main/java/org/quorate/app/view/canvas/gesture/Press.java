@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.drawing.look.NodeShield;
-import org.quorate.drawing.shape.Level;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
@@ -90,7 +89,7 @@ public final class Press implements Gesture {
     private boolean isOnChevron(Placed placed) {
         double x = model.viewport().worldX(start.x()) - placed.bounds().x();
         double y = model.viewport().worldY(start.y()) - placed.bounds().y();
-        boolean shown = model.view().level().compareTo(Level.OVERVIEW) >= 0;
+        boolean shown = !model.seen().detail().isOverview();
         return shown && isPlace(placed) && x >= 0 && x < CHEVRON && y >= 0 && y < Sizes.HEADER;
     }
 

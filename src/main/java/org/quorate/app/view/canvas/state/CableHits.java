@@ -4,9 +4,8 @@ import java.util.Optional;
 import org.quorate.analysis.Part;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Statement;
-import org.quorate.drawing.shape.Level;
-import org.quorate.layout.BoxId;
-import org.quorate.layout.Cabling;
+import org.quorate.drawing.scene.ZoomedArrangement;
+import org.quorate.layout.Placed;
 import org.quorate.model.Diagram.Point;
 
 /// Finds the parts of cables at a point of the screen: ports with their labels, junction dots and question marks.
@@ -66,18 +65,17 @@ public final class CableHits {
         if (Math.abs(square.y() - at.y()) > reach || at.x() > square.x() + reach) {
             return false;
         }
-        boolean hasLabel = model.view().level().compareTo(Level.OVERVIEW) >= 0;
-        return at.x() >= square.x() - reach || (hasLabel && at.x() >= square.x() - LABEL_INSET - labelWidth(model, port));
+        return at.x() >= square.x() - Math.max(reach, labelWidth(model, port));
     }
 
-    /// Below 100 %, a label keeps its size on the screen as far as its column allows.
     private static double labelWidth(CanvasModel model, Part port) {
-        BoxId card = BoxId.of(port.element());
-        Cabling cabling = model.seen().show(port.element()).map(placed -> placed.box().cabling()).orElse(Cabling.NONE);
-        double width = cabling.ports().stream().filter(lead -> lead.cables().getFirst().from().equals(port))
-                .map(lead -> model.view().isFull() ? lead.label(card) : lead.networkLabel(card))
-                .mapToDouble(label -> label.length() * LETTER).max().orElse(0);
-        return Math.max(width, Math.min(width / model.viewport().zoom(), cabling.width()));
+        ZoomedArrangement seen = model.seen();
+        Placed card = seen.show(port.element()).orElse(null);
+        if (card == null || !seen.view().isFull()) {
+            return card == null ? 0 : seen.portLabelWidth(card) * seen.view().unit();
+        }
+        return card.box().cabling().ports().stream().filter(lead -> lead.cables().getFirst().from().equals(port))
+                .mapToDouble(lead -> LABEL_INSET + lead.label(card.id()).length() * LETTER).max().orElse(0);
     }
 
     private static double distance(Point one, Point other) {

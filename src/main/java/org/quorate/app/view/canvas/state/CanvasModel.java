@@ -193,7 +193,7 @@ public final class CanvasModel {
     }
 
     private void moved(Viewport next) {
-        view = view.zoomed(next.zoom());
+        view = view.zoomed(next.zoom()).in(next.shape());
         tell();
     }
 
@@ -386,7 +386,7 @@ public final class CanvasModel {
     /// The shield at a point of the screen.
     public Optional<NodeShield> shieldAt(double screenX, double screenY) {
         return hit(screenX, screenY).stream().findFirst()
-                .flatMap(card -> NodeShield.at(viewport().worldX(screenX), viewport().worldY(screenY), card, view, picture.facts()));
+                .flatMap(card -> NodeShield.at(viewport().worldX(screenX), viewport().worldY(screenY), card, seen(), picture.facts()));
     }
 
     /// Shows everything, at 100 % at most, and keeps it in view until the user zooms or pans.
@@ -421,7 +421,11 @@ public final class CanvasModel {
     /// Spare room goes to the foot, so that a panel that opens there often moves nothing.
     private static Viewport fitting(Viewport screen, Rect all) {
         Viewport centred = screen.fitting(all, 1);
-        return all.width() > 0 ? centred.panned(0, Math.min(0, MOST_ABOVE - centred.screenY(all.y()))) : screen.zoomedTo(1);
+        if (all.width() == 0) {
+            return screen.zoomedTo(1);
+        }
+        // An overview may use the space above and below the detailed layout.
+        return View.at(centred.zoom()).isFull() ? centred.panned(0, Math.min(0, MOST_ABOVE - centred.screenY(all.y()))) : centred;
     }
 
     /// Whether all of an area is in view.

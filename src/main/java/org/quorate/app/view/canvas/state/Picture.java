@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
-import org.quorate.drawing.state.InstanceBoxes;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -37,12 +36,16 @@ public final class Picture {
     private final ZoomedArrangement full;
 
     private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
+        this(design, facts, seats, before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
+                .orElseGet(() -> ZoomedArrangement.of(arrangement, design.topology(), facts)));
+    }
+
+    private Picture(Design design, Facts facts, PreviousPositions seats, ZoomedArrangement full) {
         this.design = design;
         this.facts = facts;
-        this.arrangement = arrangement;
+        this.arrangement = full.arrangement();
         this.seats = seats;
-        this.full = before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
-                .orElseGet(() -> ZoomedArrangement.of(arrangement, design.topology(), facts));
+        this.full = full;
         this.index = new SpatialIndex<>(arrangement.boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).toList(), Placed::bounds);
     }
 
@@ -64,8 +67,7 @@ public final class Picture {
 
     /// The same with each resource on the node that it has at a what-if step.
     Picture at(Snapshot step) {
-        Arrangement relocated = InstanceBoxes.relocated(arrangement, step);
-        return relocated == arrangement ? this : new Picture(design, facts, relocated, seats, Optional.of(this));
+        return new Picture(design, facts, seats, full.at(step));
     }
 
     /// The picture of a design that was shown before, as it was.

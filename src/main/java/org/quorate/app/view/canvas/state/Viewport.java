@@ -41,6 +41,11 @@ public record Viewport(double zoom, double left, double top, double width, doubl
         return new Rect(screenX(world.x()), screenY(world.y()), world.width() * zoom, world.height() * zoom);
     }
 
+    /// Returns the ratio of width to height of the area that a fitted drawing may fill.
+    public double shape() {
+        return Math.max(1, width - 2 * MARGIN) / Math.max(1, height - 2 * MARGIN);
+    }
+
     /// The part of the world that is in view.
     public Rect visible() {
         return new Rect(left, top, width / zoom, height / zoom);

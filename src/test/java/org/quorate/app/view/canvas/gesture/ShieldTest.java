@@ -32,7 +32,7 @@ class ShieldTest {
 
     @Test
     void itsHintNamesTheDevicesOfEachLevel() {
-        assertThat(bench.model.shieldAt(onShield().x(), onShield().y()).orElseThrow().hint(bench.model.view()).name())
+        assertThat(bench.model.shieldAt(onShield().x(), onShield().y()).orElseThrow().hint(bench.model.seen()).name())
                 .contains("Level 1: fence-node1", "Level 2: fence-pdu-a1, fence-pdu-a2");
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.shape.Level;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -129,7 +129,7 @@ class ViewGesturesTest {
         Bench large = Bench.of(FixedDesigns.named("scale-out-16-64-64"));
         large.model.resize(876, 631);
         large.model.fit();
-        assertThat(large.model.view().level()).as("in a window of 1366x768").isEqualTo(Level.NAMES);
+        assertThat(large.model.seen().detail().depth()).as("in a window of 1366x768").isLessThanOrEqualTo(Detail.Depth.GUESTS);
         large.model.resize(790, 583 - 68);
         Rect all = large.model.shown().bounds();
         assertThat(large.model.viewport().screenY(all.bottom())).isLessThanOrEqualTo(583 - 68);

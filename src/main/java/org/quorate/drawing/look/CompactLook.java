@@ -1,0 +1,201 @@
+package org.quorate.drawing.look;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Node;
+import org.quorate.drawing.scene.Detail;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
+import org.quorate.drawing.scene.Heading;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.Summary;
+import org.quorate.drawing.scene.ZoomedArrangement;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Pixels;
+import org.quorate.drawing.shape.Token;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.Lead;
+import org.quorate.layout.NetworkBoxes;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerSupply;
+import org.quorate.model.Switch;
+import org.quorate.text.Count;
+import org.quorate.text.Ranges;
+
+/// Draws every box below the detailed level. The layout has left room for all that the picture's [Detail] shows, so no box chooses.
+public final class CompactLook implements Look {
+    private final Scene scene;
+    private final Directory directory;
+    private final BoxNames names;
+    private final Crowns crowns;
+    private final boolean hasShields;
+
+    public CompactLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, boolean hasShields) {
+        this.scene = scene;
+        this.directory = directory;
+        this.names = names;
+        this.crowns = crowns;
+        this.hasShields = hasShields;
+    }
+
+    @Override
+    public void draw(Placed placed, Pen pen) {
+        ZoomedArrangement seen = scene.seen(pen.view());
+        if (Summary.is(placed)) {
+            summary(placed, seen, pen);
+            return;
+        }
+        if (Summary.isCell(placed)) {
+            pen.ground(Token.HOST, placed.kind() == Kind.HOST ? role(placed).ink() : Token.HOST_LINE);
+            return;
+        }
+        double middle = seen.headingMiddle(placed);
+        Heading heading = seen.heading(placed);
+        switch (placed.kind()) {
+            case SITE, RACK -> place(placed, seen, middle, pen);
+            case HOST -> host(placed, seen, middle, pen);
+            case VM -> {
+                role(placed).drawVm(pen);
+                icon(role(placed).vmIcon(), role(placed).ink(), placed, middle, pen);
+            }
+            case GROUP, SERVICE -> service(placed, middle, pen);
+            case STORAGE -> card(Icon.STORAGE, Token.STORAGE_K, placed, middle, pen);
+            case QUORUM_DEVICE -> card(Icon.QUORUM_DEVICE, Token.QDEVICE, placed, middle, pen);
+            case PDU -> pdu(placed, middle, pen);
+            case NETWORK -> {
+                pen.ground(Token.CANVAS);
+                pen.pill(Pixels.PADDING, middle - 4, Pixels.ICON, 8, 2, directory.colours().of(placed.id().element()));
+            }
+            case SWITCH, SITE_LINK, FENCE_DEVICE -> {
+                label(placed, seen, pen);
+                return;
+            }
+            case FENCE_STRIP -> middle = pen.height() - heading.height() / 2;
+            case ROOT, TRAY, NOTE -> {
+            }
+        }
+        write(placed, heading, middle, pen.width() - seen.portLabelWidth(placed), pen);
+    }
+
+    /// Describes a stack or bundle card for a reader who does not see it.
+    public String caption(Placed summary) {
+        List<Lead> bundles = summary.box().cabling().ports();
+        return bundles.isEmpty() ? "stack of " + Ranges.sorted(summary.box().children().stream().map(directory::name).toList())
+                : Count.of(bundles.stream().mapToInt(bundle -> bundle.cables().size()).sum(), "cable");
+    }
+
+    private RoleLook role(Placed machine) {
+        return RoleLook.of(machine.box(), scene, directory);
+    }
+
+    private void write(Placed placed, Heading heading, double middle, double right, Pen pen) {
+        double baseline = middle + heading.font().size() * 0.34;
+        double remark = heading.remark().isEmpty() ? 0 : Heading.BEFORE_REMARK + pen.textWidth(heading.remark(), Heading.REMARK);
+        double room = placed.box().isOpenPlace() ? heading.nameWidth() : right - heading.right() - remark - heading.left();
+        Optional<String> name = pen.textWidth(heading.name(), heading.font()) <= room ? Optional.of(heading.name())
+                : names.fitted(placed, heading.font(), room, pen);
+        double end = pen.whole(heading.left(), baseline, name.orElse(""), heading.font(), Token.INK, right);
+        pen.whole(end + Heading.BEFORE_REMARK, baseline, heading.remark(), Heading.REMARK, Token.MUTED, right);
+    }
+
+    /// A promoted instance, or the box that hides one, has a crown in place of its icon.
+    private void icon(Icon icon, Token ink, Placed placed, double middle, Pen pen) {
+        if (crowns.isOn(placed, pen.view())) {
+            Crowns.draw(Pixels.PADDING, middle - Pixels.ICON / 2, Pixels.ICON, pen);
+        } else {
+            pen.icon(Pixels.PADDING, middle - Pixels.ICON / 2, Pixels.ICON, icon, ink);
+        }
+    }
+
+    private static void place(Placed placed, ZoomedArrangement seen, double middle, Pen pen) {
+        boolean isSite = placed.kind() == Kind.SITE;
+        pen.ground(isSite ? Token.SITE : Token.RACK, isSite ? Token.SITE_LINE : Token.RACK_LINE);
+        if (!seen.detail().isOverview()) {
+            pen.icon(1, middle - 7, 14, placed.box().folded() ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
+        }
+    }
+
+    private void card(Icon icon, Token ink, Placed placed, double middle, Pen pen) {
+        pen.ground(Token.HOST, Token.HOST_LINE);
+        icon(icon, ink, placed, middle, pen);
+    }
+
+    private void host(Placed placed, ZoomedArrangement seen, double middle, Pen pen) {
+        Optional<Node> node = placed.id().element().flatMap(directory::node);
+        boolean isAside = node.filter(present -> directory.isStandby(present) || directory.isInMaintenance(present)).isPresent();
+        pen.ground(isAside ? Token.HOVER : Token.HOST, Token.HOST_LINE);
+        pen.icon(Pixels.PADDING, middle - 6, 12, role(placed).hostIcon(), role(placed).ink());
+        if (hasShields && !seen.detail().isOverview()) {
+            Rect area = NodeShield.smallArea(placed, seen).moved(-placed.bounds().x(), -placed.bounds().y()).scaled(pen.view().zoom());
+            node.flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
+                    .ifPresent(shield -> shield.sign(area.x(), area.y(), area.width(), pen));
+        }
+        if (seen.detail().has(Detail.Extra.FEEDS) && !seen.changed().tagged().containsKey(placed.id()) && !placed.isClosed()) {
+            List<PowerSupply> supplies = scene.topology().find(placed.id().element(), Host.class).map(Host::supplies).orElse(List.of());
+            for (int i = 0; i < supplies.size(); i++) {
+                FeedLetter.of(directory.feed(supplies.get(i).source())).draw(Pixels.PADDING + i * Pixels.FEEDS,
+                        pen.height() - Pixels.FEEDS + 1, Pixels.SLOT + 1, Pixels.ROW - 1, pen);
+            }
+        }
+    }
+
+    /// In a VM or group, a service has no border, so that its row can be low.
+    private void service(Placed placed, double middle, Pen pen) {
+        Kind around = scene.arrangement().find(placed.parent()).map(Placed::kind).orElse(Kind.HOST);
+        pen.ground(Token.SERVICE);
+        if (placed.kind() == Kind.GROUP || around == Kind.HOST || around == Kind.TRAY) {
+            pen.border(around == Kind.TRAY ? Token.WARNING : Token.SERVICE_LINE);
+        }
+        Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
+        icon(ServiceLook.icon(element, scene.facts()), Token.SVC, placed, middle, pen);
+    }
+
+    private void pdu(Placed placed, double middle, Pen pen) {
+        pen.ground(Token.HOST);
+        Optional<ElementId> feed = scene.topology().find(placed.id().element(), Pdu.class).flatMap(Pdu::feed);
+        double height = Math.min(pen.height(), Pixels.ROW);
+        FeedLetter.of(directory.feed(feed)).draw(0, middle - height / 2, Pixels.SLOT, height, pen);
+    }
+
+    /// A box with its name in the middle. A switch also lists its networks and uplinks, if all switches have room for theirs.
+    private void label(Placed placed, ZoomedArrangement seen, Pen pen) {
+        Optional<Switch> device = scene.topology().find(placed.id().element(), Switch.class);
+        if (placed.kind() == Kind.SWITCH && device.isEmpty()) {
+            pen.ground(Token.HOST);
+            pen.dashedFrame(directory.colours().of(placed.id().element()), 1);
+        } else {
+            pen.ground(Token.HOST, placed.kind() == Kind.SITE_LINK ? Token.SITE_LINE : device.isPresent() ? Token.TRUNK : Token.FENCE);
+        }
+        List<String> rows = device.filter(_ -> seen.detail().has(Detail.Extra.SWITCH_ROWS))
+                .map(present -> NetworkBoxes.rows(present, scene.topology())).orElse(List.of());
+        double baseline = (pen.height() - rows.size() * Pixels.SWITCH_ROW) / 2 + (rows.isEmpty() ? 3.3 : 2.5);
+        names.fitted(placed, Heading.NAME, pen.width() - 2 * Pixels.PADDING, pen)
+                .ifPresent(name -> pen.textMiddle(pen.width() / 2, baseline, name, Heading.NAME, Token.INK));
+        List<ElementId> networks = device.map(Switch::networks).orElse(List.of());
+        for (int i = 0; i < rows.size(); i++) {
+            Token ink = i < networks.size() ? directory.colours().of(Optional.of(networks.get(i))) : Token.MUTED;
+            pen.textMiddle(pen.width() / 2, baseline + 1 + (i + 1) * Pixels.SWITCH_ROW, rows.get(i), Heading.DETAIL, ink);
+        }
+    }
+
+    private void summary(Placed card, ZoomedArrangement seen, Pen pen) {
+        List<String> rows = seen.rows(card);
+        List<Lead> bundles = card.box().cabling().ports();
+        if (bundles.isEmpty()) {
+            pen.ground(Token.HOVER);
+            pen.whole(Summary.INSET, Summary.ROW - 1.5, rows.getFirst(), Heading.NAME, Token.INK, pen.width());
+        }
+        for (int i = 0; i < bundles.size(); i++) {
+            Token colour = directory.colours().ofAll(bundles.get(i).cables().stream().flatMap(cable -> cable.network().stream()).toList());
+            double y = (card.port(i).y() - card.bounds().y()) / pen.view().unit();
+            pen.fill(pen.width() - 2, y - 2, 4, 4, colour);
+            pen.textEnd(pen.width() - 4, y + 3.4, rows.get(i), Heading.DETAIL, colour, 0);
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.drawing.scene;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Pixels;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.model.Term;
+
+/// Sizes the boxes in places, and lays out their contents, for one [Detail] below the detailed level. Sizes are in pixels.
+final class Cards {
+    private static final Font HOST_NAME = Font.text(11, Weight.SEMI_BOLD);
+    private static final Font PLACE_NAME = Font.text(10.5, Weight.SEMI_BOLD);
+    /// The space beside a name that has no icon or mark.
+    private static final double BESIDE_NAME = 4;
+    private static final double BEFORE_NAME = Pixels.PADDING + Pixels.SLOT;
+    private static final double INNER_PADDING = 2;
+    /// The contents of a box grow to at most this multiple of their least height.
+    private static final double MOST_GROWTH = 1.4;
+
+    private final Arrangement arrangement;
+    private final Directory directory;
+    private final ChangedBoxes changed;
+    private final Detail detail;
+    private final Map<BoxId, Optional<Block>> contents = new ConcurrentHashMap<>();
+
+    Cards(Arrangement arrangement, Directory directory, ChangedBoxes changed, Detail detail) {
+        this.arrangement = arrangement;
+        this.directory = directory;
+        this.changed = detail.keepsChanged() ? changed : ChangedBoxes.NONE;
+        this.detail = detail;
+    }
+
+    Detail detail() {
+        return detail;
+    }
+
+    ChangedBoxes changed() {
+        return changed;
+    }
+
+    boolean isNamed(Box box) {
+        return detail.names(box.kind()) || changed.named().contains(box.id());
+    }
+
+    String name(Box box) {
+        return directory.name(box);
+    }
+
+    Heading heading(Placed box) {
+        String name = name(box.box());
+        return switch (box.kind()) {
+            case SITE, RACK -> {
+                boolean isNarrow = detail.depth() == Detail.Depth.RACKS;
+                double left = detail.isOverview() ? BESIDE_NAME : BEFORE_NAME;
+                yield new Heading(name, isNarrow ? Heading.NAME : PLACE_NAME, counted(box), left, isNarrow ? 2 : Pixels.SLOT + 2,
+                        Pixels.TITLE);
+            }
+            case HOST -> new Heading(name, HOST_NAME, counted(box), BEFORE_NAME + 1, (detail.isOverview() ? 1 : 2) * Pixels.SLOT + 2,
+                    Pixels.HOST_HEADER);
+            case VM, GROUP, SERVICE -> changed.move(box.id()).map(move -> row(move.caption(name), Heading.NAME, ""))
+                    .orElseGet(() -> row(name, box.kind() == Kind.SERVICE ? Heading.DETAIL : Heading.NAME, firstService(box)));
+            case STORAGE, QUORUM_DEVICE, PDU -> row(name, Heading.DETAIL, "");
+            case NETWORK -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, 2, Pixels.ROW - 1);
+            case SWITCH, SITE_LINK, FENCE_DEVICE -> new Heading(name, Heading.NAME, "", BESIDE_NAME, BESIDE_NAME, Pixels.ROW + 1);
+            case TRAY -> new Heading("Not placed", Heading.NAME, counted(box), 0, Pixels.SLOT, Pixels.TITLE);
+            case FENCE_STRIP -> new Heading(Term.FENCE_DEVICE.counted(box.box().count(Kind.FENCE_DEVICE)), Heading.NAME, "", 0,
+                    Pixels.SLOT, Pixels.TITLE);
+            case ROOT, NOTE -> new Heading("", Heading.NAME, "", BESIDE_NAME, BEFORE_NAME, Pixels.HOST_HEADER);
+        };
+    }
+
+    private static Heading row(String name, Font font, String remark) {
+        return new Heading(name, font, remark, BEFORE_NAME, Pixels.SLOT, Pixels.ROW);
+    }
+
+    /// Returns `4 VMs`, or `+4 VMs` if others are shown.
+    private String counted(Placed box) {
+        List<String> counts = new ArrayList<>();
+        if (box.kind() == Kind.SITE || box.kind() == Kind.RACK) {
+            return box.isClosed() ? Term.HOST.counted(box.box().count(Kind.HOST)) : "";
+        }
+        for (Kind kind : List.of(Kind.VM, Kind.SERVICE)) {
+            List<Box> all = box.box().children().stream()
+                    .flatMap(child -> child.kind() == Kind.GROUP ? child.children(kind) : Stream.of(child))
+                    .filter(child -> child.kind() == kind).toList();
+            long hidden = all.stream().filter(child -> box.isClosed() || !isNamed(child)).count();
+            if (hidden > 0) {
+                counts.add((hidden < all.size() ? "+" : "") + (kind == Kind.VM ? Term.VM : Term.SERVICE).counted(hidden));
+            }
+        }
+        return String.join(", ", counts);
+    }
+
+    private String firstService(Placed vm) {
+        List<Box> services = vm.box().children();
+        if (!vm.isClosed() || services.isEmpty() || !detail.names(Kind.SERVICE)) {
+            return "";
+        }
+        return name(services.getFirst()) + (services.size() > 1 ? " +" + (services.size() - 1) : "");
+    }
+
+    /// Returns a box with the least size for its heading and its contents.
+    Block block(Placed box) {
+        Heading heading = heading(box);
+        Optional<Block> inside = contents(box);
+        double padding = padding(box);
+        double tag = Optional.ofNullable(changed.tagged().get(box.id()))
+                .map(words -> Heading.width(words, Heading.NAME) + 2 * BEFORE_NAME).orElse(0.0);
+        double width = Math.max(Math.max(heading.width(), tag), inside.map(block -> block.width() + 2 * padding).orElse(0.0));
+        return Block.of(box, width, heading.height() + inside.map(block -> block.height() + padding).orElse(0.0) + foot(box));
+    }
+
+    private static double padding(Placed box) {
+        return box.kind() == Kind.HOST ? Pixels.PADDING : box.kind() == Kind.TRAY ? 0 : INNER_PADDING;
+    }
+
+    private double foot(Placed box) {
+        if (changed.tagged().containsKey(box.id())) {
+            return Pixels.TAG_ROW;
+        }
+        return detail.has(Detail.Extra.FEEDS) && box.box().hasFoot() ? Pixels.FEEDS - Pixels.PADDING : 0;
+    }
+
+    /// Boxes that have moved here get rows of the full width below the others, because their captions are long.
+    private Optional<Block> contents(Placed box) {
+        Optional<Block> known = contents.get(box.id());
+        if (known != null) {
+            return known;
+        }
+        List<Block> staying = new ArrayList<>();
+        List<Block> rows = new ArrayList<>();
+        for (Placed child : box.kind() == Kind.FENCE_STRIP ? List.<Placed>of() : arrangement.children(box.id())) {
+            if (isNamed(child.box())) {
+                (changed.move(child.id()).isPresent() ? rows : staying).add(block(child));
+            }
+        }
+        for (Placed seat : changed.departedFrom(box.id())) {
+            staying.add(Block.of(seat, row(name(seat.box()), Heading.DETAIL, "").width(), Pixels.ROW));
+        }
+        double gap = box.kind() == Kind.HOST ? 2 : 1;
+        if (!staying.isEmpty()) {
+            rows.addFirst(Slices.of(staying, (_, _, isRow) -> isRow ? 2 : gap));
+        }
+        Optional<Block> block = rows.isEmpty() ? Optional.empty() : Optional.of(Slices.column(rows, gap));
+        contents.put(box.id(), block);
+        return block;
+    }
+
+    /// Returns the boxes in a box, and the former seats of those that have left it.
+    ///
+    /// @param box   at its place in the picture, in world units
+    /// @param ports the width of the labels of its ports
+    List<Placed> inside(Placed box, double zoom, double ports) {
+        Placed original = arrangement.find(box.id()).orElse(box);
+        List<Placed> boxes = new ArrayList<>();
+        contents(original).ifPresent(block -> {
+            Rect at = box.bounds().scaled(zoom);
+            double padding = padding(box);
+            double least = heading(original).height();
+            double room = at.height() - least - padding - foot(box);
+            double header = least + Math.clamp((room - block.height()) / 3, 0, Pixels.PADDING);
+            double height = Math.min(room - (header - least), block.height() * (box.kind() == Kind.HOST ? MOST_GROWTH : 2));
+            block.fill(new Rect(at.x() + padding, at.y() + header, at.width() - ports - 2 * padding, height), boxes);
+        });
+        return boxes.stream().map(child -> child.at(child.bounds().scaled(1 / zoom))).toList();
+    }
+}

@@ -1,0 +1,118 @@
+package org.quorate.drawing.scene;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.state.Standings;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+
+/// The boxes that a what-if step or a comparison has changed. Every level leaves room for their names.
+///
+/// @param named    the changed boxes, and the boxes around them
+/// @param moves    for each box that has moved, its former and its present machine
+/// @param tagged   the hosts that state their condition in words, with the shortest such words
+/// @param departed for each host, the boxes that have left it, at their former positions
+public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed) {
+    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of());
+
+    /// The names of the two machines of a move.
+    public record Move(String from, String to) {
+        /// Returns `guest06: node06 → node07`.
+        public String caption(String name) {
+            return name + ": " + from + " → " + to;
+        }
+    }
+
+    public ChangedBoxes {
+        named = Set.copyOf(named);
+        moves = Map.copyOf(moves);
+        tagged = Map.copyOf(tagged);
+        departed = Map.copyOf(departed);
+    }
+
+    static ChangedBoxes of(Collection<BoxId> changed, Arrangement arrangement) {
+        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of());
+    }
+
+    /// @param before the boxes in normal operation
+    /// @param after  the boxes at the step
+    static ChangedBoxes at(Standings step, Arrangement before, Arrangement after, Directory directory) {
+        Map<BoxId, Move> moves = new HashMap<>();
+        Map<BoxId, List<Placed>> departed = new HashMap<>();
+        for (Standings.Move move : step.moves()) {
+            Placed arrived = after.find(move.to()).filter(_ -> move.isDrawn()).orElse(null);
+            Placed left = after.find(move.from()).orElse(null);
+            if (arrived == null || left == null) {
+                continue;
+            }
+            Placed moved = withGroup(arrived, after);
+            if (moves.put(moved.id(), new Move(directory.name(left.box()), directory.name(parent(moved, after).box()))) != null) {
+                continue;
+            }
+            before.find(moved.id()).filter(seat -> left.kind() == Kind.HOST && seat.parent().equals(left.id()))
+                    .filter(seat -> after.children(left.id()).stream().noneMatch(other -> other.bounds().overlaps(seat.bounds())))
+                    .ifPresent(seat -> departed.computeIfAbsent(left.id(), _ -> new ArrayList<>()).add(seat));
+        }
+        Map<BoxId, String> tagged = new HashMap<>();
+        List<BoxId> changed = new ArrayList<>(step.arrivals().keySet());
+        for (BoxId id : step.arrivals().keySet()) {
+            step.arrived(id).ifPresent(arrived -> tagged.put(id, arrived.least()));
+        }
+        step.states().forEach((id, standing) -> after.find(id).ifPresent(box -> {
+            if (box.kind() == Kind.HOST) {
+                tagged.put(id, standing.least());
+            }
+            if (!sharesStateOfVm(box, step, after)) {
+                changed.add(id);
+            }
+        }));
+        tagged.keySet().removeIf(id -> after.find(id).filter(box -> box.kind() == Kind.HOST).isEmpty());
+        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed);
+    }
+
+    private static Placed parent(Placed box, Arrangement arrangement) {
+        return arrangement.find(box.parent()).orElseThrow();
+    }
+
+    /// A member of a group moves with its group.
+    private static Placed withGroup(Placed box, Arrangement arrangement) {
+        Placed around = parent(box, arrangement);
+        return around.kind() == Kind.GROUP ? around : box;
+    }
+
+    /// The name of a failed or moved VM also stands for its services, unless one of them alone stays stopped.
+    private static boolean sharesStateOfVm(Placed box, Standings step, Arrangement arrangement) {
+        Placed machine = parent(withGroup(box, arrangement), arrangement);
+        Optional<Token> vm = step.of(machine.id()).filter(_ -> machine.kind() == Kind.VM).map(standing -> standing.state().ink());
+        boolean isDown = step.of(box.id()).filter(standing -> standing.state().ink() == Token.ERROR).isPresent();
+        return vm.isPresent() && (!isDown || vm.get() == Token.ERROR);
+    }
+
+    private static Set<BoxId> withBoxesAround(Collection<BoxId> boxes, Arrangement arrangement) {
+        Set<BoxId> all = new HashSet<>();
+        for (BoxId id : boxes) {
+            Optional<Placed> box = arrangement.find(id);
+            while (box.isPresent() && all.add(box.get().id())) {
+                box = arrangement.find(box.get().parent());
+            }
+        }
+        return all;
+    }
+
+    public Optional<Move> move(BoxId box) {
+        return Optional.ofNullable(moves.get(box));
+    }
+
+    List<Placed> departedFrom(BoxId host) {
+        return departed.getOrDefault(host, List.of());
+    }
+}
