@@ -133,7 +133,7 @@ final class SwitchRow {
         return (lines / 2 + 2) * Cabling.TRACK;
     }
 
-    /// Returns where a dropped switch or array lands. Above the other contents of a site or rack, it joins the row, beside the switches there.
+    /// Returns where a dropped switch or array lands. Above the other contents of a site or rack, it joins the row.
     static Rect landing(Rect wanted, Placed place, Room contents, List<Rect> taken) {
         Rect border = place.bounds();
         double lowest = border.y() + lowest(place.box());
