@@ -89,6 +89,14 @@ class CalmWindowTest {
     }
 
     @Test
+    void theTimelineCountsServicesAsTheVerdictDoes(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.fail("hall-1");
+        window.run(Command.WHAT_IF_END);
+        assertThat(window.labels("#timeline .label")).anyMatch(text -> text.contains("6 services"));
+    }
+
+    @Test
     void theToolbarFitsIntoAWindowOf1000Pixels(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         Parent toolbar = window.lookup(".toolbar").query();

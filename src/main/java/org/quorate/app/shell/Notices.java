@@ -3,9 +3,11 @@ package org.quorate.app.shell;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -72,7 +74,7 @@ public final class Notices {
     /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it takes no room from a diagram.
     public void offer(String id, String text, Map<String, Runnable> answers) {
         close(id);
-        HBox note = note(text, answers);
+        Note note = note(text, answers);
         note.setId(id);
         // below those that go by themselves, so that its buttons stay where they are
         note.toFront();
@@ -91,31 +93,26 @@ public final class Notices {
 
     /// The same for what may be outdated sooner, and is closed by its id then.
     public void say(String id, String text, Map<String, Runnable> offers) {
-        HBox note = note(text, offers);
+        Note note = note(text, offers);
         note.setId(id);
         fade(note);
     }
 
-    private void fade(HBox note) {
+    private void fade(Note note) {
         PauseTransition pause = new PauseTransition(SHOWN);
         pause.setOnFinished(event -> notes.getChildren().remove(note));
         pause.play();
     }
 
-    private HBox note(String text, Map<String, Runnable> offers) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(label, Priority.ALWAYS);
-        HBox note = new HBox(label);
-        note.getStyleClass().add("note");
-        offers.forEach((verb, run) -> note.getChildren().add(Buttons.of(verb, () -> {
-            notes.getChildren().remove(note);
-            run.run();
-        })));
-        for (Node button : note.getChildren().subList(1, note.getChildren().size())) {
-            button.getStyleClass().add("small");
-            ((Region) button).setMinWidth(Region.USE_PREF_SIZE);
+    private Note note(String text, Map<String, Runnable> offers) {
+        List<Button> buttons = offers.keySet().stream().map(verb -> Buttons.of(verb, () -> { })).toList();
+        Note note = new Note(text, buttons);
+        for (Button button : buttons) {
+            Runnable answer = Objects.requireNonNull(offers.get(button.getText()));
+            button.setOnAction(_ -> {
+                notes.getChildren().remove(note);
+                answer.run();
+            });
         }
         notes.getChildren().addFirst(note);
         return note;

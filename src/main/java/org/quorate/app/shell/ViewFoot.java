@@ -70,7 +70,12 @@ public final class ViewFoot extends Region {
             return HEIGHT;
         }
         double left = textWidth(width);
-        return Math.ceil(Math.max(HEIGHT, Math.max(legend.prefHeight(left), notes.prefHeight(left))));
+        return Math.ceil(Math.max(HEIGHT, Math.max(legend.prefHeight(left), Math.min(notes.prefHeight(left), belowControls(width)))));
+    }
+
+    /// In a narrow bar, long notes need less height below the zoom buttons than beside them.
+    private double belowControls(double width) {
+        return HEIGHT + notes.prefHeight(width);
     }
 
     private double textWidth(double width) {
@@ -80,10 +85,11 @@ public final class ViewFoot extends Region {
     @Override
     protected void layoutChildren() {
         double left = textWidth(getWidth());
-        double notesHeight = Math.ceil(notes.prefHeight(left));
+        double notesWidth = belowControls(getWidth()) < notes.prefHeight(left) ? getWidth() : left;
+        double notesHeight = Math.ceil(notes.prefHeight(notesWidth));
         legend.resizeRelocate(0, 0, left, getHeight());
         hint.resizeRelocate(0, getHeight() - HEIGHT, left, HEIGHT);
-        notes.resizeRelocate(0, getHeight() - notesHeight, left, notesHeight);
+        notes.resizeRelocate(0, getHeight() - notesHeight, notesWidth, notesHeight);
         controls.resizeRelocate(left, 0, getWidth() - left, HEIGHT);
     }
 }

@@ -1,19 +1,15 @@
 package org.quorate.simulate.whatif.timeline;
 
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.Prose;
-import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -37,10 +33,10 @@ final class LossSteps {
     /// What those that are lost together have in common.
     private record Loss(boolean blocked, boolean ran, Optional<FateReason> reason) {
 
-        Words words(String subject, List<String> names) {
+        Words words(List<String> names) {
             String how = (blocked ? "blocked: " : "stopped: ") + reason.map(FateReason::text).orElse("");
             String verb = ran ? Count.form(names.size(), "is", "are") : Count.form(names.size(), "stays", "stay");
-            return new Words(how, "%s %s %s.".formatted(subject, verb, how), "");
+            return new Words(how, "%s %s %s.".formatted(Names.listed(names, Prose.MOST), verb, how), "");
         }
     }
 
@@ -54,30 +50,9 @@ final class LossSteps {
             List<String> names = entry.getValue().stream().map(Fate::label).distinct().toList();
             List<ElementId> elements = entry.getValue().stream().flatMap(fate -> primitive(facts, fate).stream()).map(Primitive::id).distinct().toList();
             When when = entry.getKey().reason().filter(FateReason.NodeReset.class::isInstance).isPresent() ? known.afterSelfReset(facts) : known;
-            List<String> services = names.size() > Prose.MOST ? services(entry.getValue(), course) : List.of();
-            Lane lane = services.isEmpty() ? Lane.of(Lane.Subject.RESOURCES, names) : Lane.of(Lane.Subject.SERVICES, services);
-            return new TimelineStep(Kind.LOSS, lane, Ending.OPEN, when.typical(), when.typical(), when.bound(),
-                    elements, () -> entry.getKey().words(subject(names, services, entry.getValue()), names));
+            return new TimelineStep(Kind.LOSS, Lane.of(Lane.Subject.RESOURCES, names), Ending.OPEN, when.typical(), when.typical(), when.bound(),
+                    elements, () -> entry.getKey().words(names));
         }).toList(), known);
-    }
-
-    /// Returns the services that lose the last instance of a member.
-    private List<String> services(List<Fate> lost, Course course) {
-        Set<String> resources = lost.stream().map(Fate::resource).collect(Collectors.toCollection(HashSet::new));
-        course.fates().stream().filter(fate -> fate.to().isPresent()).map(Fate::resource).forEach(resources::remove);
-        return Services.of(facts).units().stream().filter(unit -> unit.isService() && !Collections.disjoint(unit.members(), resources))
-                .map(Services.Unit::name).toList();
-    }
-
-    /// Resources that are too many to list are counted as services, as in the verdict.
-    private String subject(List<String> names, List<String> services, List<Fate> lost) {
-        if (services.size() < 2) {
-            return Names.listed(names, Prose.MOST);
-        }
-        Set<String> members = Services.of(facts).units().stream().filter(unit -> services.contains(unit.name()))
-                .flatMap(unit -> unit.members().stream()).collect(Collectors.toSet());
-        long others = lost.stream().map(Fate::resource).distinct().filter(name -> !members.contains(name)).count();
-        return Count.of(services.size(), "service") + (others == 0 ? "" : " and " + Count.of(others, "other resource"));
     }
 
     /// The parts of a lost bundle replica share the loss of their container.

@@ -67,11 +67,16 @@ class CompareModeTest {
         // The note disappears after a few seconds, which a comparison can take on a busy machine.
         Node notes = window.lookup(".notes").query();
         assertThat(notes.lookupAll(".label")).isNotEmpty();
-        Bounds covered = notes.localToScene(notes.getBoundsInLocal());
         window.settle();
 
-        assertThat(List.of("#take-back", "#compare-report")).map(id -> window.lookup(id).queryAs(Node.class))
-                .noneMatch(button -> button.localToScene(button.getBoundsInLocal()).intersects(covered));
+        // The buttons move down when the note disappears, so both are measured in one frame.
+        Frames.after(() -> {
+            notes.getScene().getRoot().applyCss();
+            notes.getScene().getRoot().layout();
+            Bounds covered = notes.localToScene(notes.getBoundsInLocal());
+            assertThat(List.of("#take-back", "#compare-report")).map(id -> window.lookup(id).queryAs(Node.class))
+                    .noneMatch(button -> button.localToScene(button.getBoundsInLocal()).intersects(covered));
+        });
     }
 
     @Test

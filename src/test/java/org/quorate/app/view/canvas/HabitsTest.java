@@ -100,7 +100,7 @@ class HabitsTest {
     }
 
     @Test
-    void pasteGoesIntoWhatIsSelectedOrWhereThePointerIs() {
+    void pasteGoesIntoWhatIsSelectedOrWhereThePointerIs() throws Exception {
         ElementId rackB = get(Rack.class, "rack-b").id();
         window.moveTo(new Point2D(300, 985));
         window.select(get(Host.class, "remote1").id());
@@ -108,6 +108,9 @@ class HabitsTest {
         window.select(rackB);
         window.run(Command.PASTE);
         assertThat(get(Host.class, "remote3").place()).isEqualTo(Optional.of(rackB));
+        // The new host and its findings enlarge the drawing, which is then fitted again.
+        window.settle();
+        Frames.pass();
         ElementId rackC = get(Rack.class, "rack-c").id();
         Bounds bounds = ((CanvasView) canvas()).boundsOf(rackC).orElseThrow();
         window.moveTo(canvas().localToScreen(bounds.getCenterX(), bounds.getMinY() + 8));

@@ -29,6 +29,7 @@ import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.timeline.StepChange;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -250,7 +251,7 @@ public final class TimelineBar extends VBox implements Playback {
         if (playthrough.moments().isEmpty()) {
             time.setText(StandingsReading.clock(0));
             said = new MoveLines(List.of(), "No events yet. The cluster is in its initial state.");
-            detail.setText("Simulate a failure to see its timeline here.");
+            detail.setText("");
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
@@ -258,7 +259,11 @@ public final class TimelineBar extends VBox implements Playback {
             // "continues unchanged" would hide an outage that the cluster does not notice
             boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
             StepChange change = StepChange.shown(moment.step(), timeline(moment));
-            said = new MoveLines(change.moves(), playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict).orElse(change.sentence()));
+            // The verdict counts services where the step would list some of many resources.
+            boolean endsWithManyLosses = playthrough.isAtEnd() && moment.step().kind() == TimelineStep.Kind.LOSS
+                    && moment.step().lane().names().size() > Prose.MOST;
+            said = new MoveLines(change.moves(), playthrough.summary().filter(_ -> isUnnoticed || endsWithManyLosses)
+                    .map(ImpactSummary::verdict).orElse(change.sentence()));
             detail.setText(detail(moment));
         }
         writeWords();
