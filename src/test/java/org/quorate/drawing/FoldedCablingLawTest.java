@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
-import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
@@ -39,12 +38,10 @@ import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
 /// Zoomed out, a reader who follows a bundle's line finds the switch of its cables, and its count is right.
-/// At the zoom that fits a window, no bundle, uplink, site link or name is missing.
+/// No bundle, uplink, site link or name is missing.
 class FoldedCablingLawTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
-    /// At this zoom a small design has no room for whole names.
-    private static final double SMALLEST = 0.03;
     private static final String OPEN = "open";
 
     static LongStream seeds() {
@@ -57,10 +54,10 @@ class FoldedCablingLawTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void whatIsDrawnOfRandomDesignsIsRight(long seed) throws Exception {
+    void randomDesignsAreRightAndComplete(long seed) throws Exception {
         Scene scene = Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
-        for (double zoom : new double[] {0.29, 0.2, 0.12, SMALLEST}) {
-            new Reading(scene, zoom).isRight();
+        for (double zoom : new double[] {0.35, 0.01}) {
+            new Reading(scene, zoom).isRight().isComplete();
         }
     }
 
@@ -69,7 +66,7 @@ class FoldedCablingLawTest {
     void theSamplesAreRightAndComplete(Path file) throws Exception {
         Scene scene = Scene.of(DesignText.parse(file.toString(), Files.readString(file)).design());
         new Reading(scene, 0.29).isRight().isComplete();
-        new Reading(scene, 0.14).isRight();
+        new Reading(scene, 0.01).isRight().isComplete();
     }
 
     /// The canvas is 1026 x 657 pixels in a window of 1600 x 1000.
@@ -93,9 +90,10 @@ class FoldedCablingLawTest {
         private final List<Placed> boxes;
         private final Map<BoxId, Group> groups = new HashMap<>();
 
-        Reading(Scene scene, double zoom) {
+        /// Below its least zoom, an overview only shrinks.
+        Reading(Scene scene, double wanted) {
             this.scene = scene;
-            this.zoom = zoom;
+            zoom = scene.seen(View.at(wanted)).view().zoom();
             topology = scene.topology();
             list = new Drawing(scene, FONTS).list(View.at(zoom), LinkSet.NONE);
             reader = new LineReader(list);
@@ -105,7 +103,7 @@ class FoldedCablingLawTest {
 
         Reading isRight() {
             assertThat(reader.ambiguities()).as("at %s", zoom).isEmpty();
-            assertThat(Legibility.faults(list, FONTS)).filteredOn(fault -> zoom > SMALLEST || !fault.contains("shortened")).isEmpty();
+            assertThat(Legibility.faults(list, FONTS)).isEmpty();
             statedBundles()
                     .forEach((place, stated) -> assertThat(stated).as("%s at %s", place, zoom).containsAllEntriesOf(readBundles(place)));
             assertThat(statedUplinks()).as("at %s", zoom).containsAll(readUplinks());
@@ -149,7 +147,8 @@ class FoldedCablingLawTest {
                             .filter(id -> topology.all(Switch.class).noneMatch(device -> device.carries(id)));
                     String target = port.flatMap(Port::through).or(() -> network).map(id -> shown(id).toString()).orElse(OPEN);
                     if (!target.equals(card.id().toString())) {
-                        stated.computeIfAbsent(card.parent(), _ -> new HashMap<>()).merge(target, 1, Integer::sum);
+                        stated.computeIfAbsent(card.box().folded() ? card.id() : card.parent(), _ -> new HashMap<>()).merge(target, 1,
+                                Integer::sum);
                     }
                 }
             }
@@ -158,7 +157,7 @@ class FoldedCablingLawTest {
 
         private Map<String, Integer> readBundles(BoxId place) {
             Map<String, Integer> read = new HashMap<>();
-            for (Placed card : boxes.stream().filter(box -> box.parent().equals(place) && Summary.is(box)).toList()) {
+            for (Placed card : boxes.stream().filter(box -> box.id().equals(place.part("cables"))).toList()) {
                 for (Shape shape : groups.get(card.id()).shapes()) {
                     if (shape instanceof Shape.Fill port && Math.abs(port.rect().centerX() - card.bounds().right()) < 0.01) {
                         Set<BoxId> reached = reached(reader.from(port.rect().grown(-1 / zoom)));

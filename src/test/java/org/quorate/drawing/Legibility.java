@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
@@ -40,12 +41,21 @@ public final class Legibility {
     }
 
     public static Set<String> faults(DisplayList list, TextMeasure measure) {
+        return painted(list, measure).faults;
+    }
+
+    /// Returns the texts that no box hides.
+    public static Set<String> visibleTexts(DisplayList list, TextMeasure measure) {
+        return painted(list, measure).texts.stream().map(Written::text).collect(Collectors.toSet());
+    }
+
+    private static Legibility painted(DisplayList list, TextMeasure measure) {
         Legibility legibility = new Legibility(list, measure);
         list.groups().forEach(group -> {
             group.shapes().forEach(legibility::paint);
             legibility.frame(group);
         });
-        return legibility.faults;
+        return legibility;
     }
 
     /// on the screen

@@ -35,13 +35,13 @@ record CableSpace(List<Rect> trunks, List<Rect> cables) {
     }
 
     /// Returns the ports of a card with their labels.
-    static Optional<Rect> ports(Placed card) {
+    static Optional<Rect> ports(Placed card, ZoomedArrangement seen) {
         int count = card.box().cabling().ports().size();
         if (count == 0) {
             return Optional.empty();
         }
         double top = card.port(0).y() - LABEL_REACH;
-        double labels = card.box().cabling().width();
+        double labels = seen.view().isFull() ? card.box().labelWidth() : seen.portLabelWidth(card) * seen.view().unit();
         double bottom = card.port(count - 1).y() + LABEL_REACH;
         return Optional.of(new Rect(card.bounds().right() - labels, top, labels + MARK_REACH, bottom - top));
     }

@@ -87,7 +87,7 @@ final class Detours {
         double near = BESIDE_CABLE * view.unit();
         CableSpace space = CableSpace.in(LineParts.parts(route).reduce(Rect::union).orElseThrow().grown(near), seen);
         return LineParts.parts(route).anyMatch(part -> space.isFollowedBy(part, near)
-                || seen.in(part).stream().anyMatch(box -> CableSpace.ports(box).filter(part::overlaps).isPresent()));
+                || seen.in(part).stream().anyMatch(box -> CableSpace.ports(box, seen).filter(part::overlaps).isPresent()));
     }
 
     /// The doors at which a diamond touches no other box; all where there is none.
@@ -128,7 +128,7 @@ final class Detours {
         List<Rect> lines = new ArrayList<>();
         Set<BoxId> walled = new HashSet<>();
         for (Placed box : seen.in(area)) {
-            CableSpace.ports(box).ifPresent(walls::add);
+            CableSpace.ports(box, seen).ifPresent(walls::add);
             if (walled.contains(box.parent())) {
                 walled.add(box.id());
             } else if (isWall(box, around) || box.equals(from) || box.equals(to)) {

@@ -15,7 +15,6 @@ import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.Standings;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
-import org.quorate.model.Diagram.Point;
 
 /// Arrows from where machines and services were to where they go in a what-if.
 public final class MoveLinks {
@@ -37,21 +36,23 @@ public final class MoveLinks {
         Set<List<BoxId>> pairs = new HashSet<>();
         for (Standings.Move move : moves) {
             seen.find(move.from()).ifPresent(from -> seen.find(move.to()).filter(to -> pairs.add(move.isDrawn() ? List.of(from.id(), to.parent()) : List.of(from.parent(), to.id())))
-                    .filter(to -> !to.equals(from)).ifPresent(to -> links.add(link(move, from, to, links))));
+                    .filter(to -> !to.equals(from)).flatMap(to -> link(move, from, to, links)).ifPresent(links::add));
         }
         return links;
     }
 
-    private Link link(Standings.Move move, Placed from, Placed to, List<Link> others) {
+    /// A box that has moved names its former machine, so it needs no arrow that would cross texts. Nor does an overview get one.
+    private Optional<Link> link(Standings.Move move, Placed from, Placed to, List<Link> others) {
         Optional<Double> row = toRow && !move.isDrawn() && StandingTags.hasRow(to, seen)
                 ? Optional.of(StandingTags.row(to, seen).centerY()) : Optional.empty();
         Routes routes = new Routes(seen);
         // what is walled in by its neighbours leaves from its machine
-        List<Point> route = Stream.of(from, routes.outer(from)).distinct().filter(start -> !start.bounds().contains(to.bounds()))
+        boolean needsArrow = !move.isDrawn() && !seen.detail().isOverview();
+        return Stream.of(from, routes.outer(from)).distinct().filter(start -> !start.bounds().contains(to.bounds()))
                 .flatMap(start -> detours.arrow(start, to, row, others).stream()).findFirst()
-                .orElseGet(() -> routes.beside(from, to, others.size()));
-        return new Link(move.from().part((move.from().part() + " to " + move.to()).strip()), LinkKind.MOVE, move.name() + " moves", Set.of(move.from(), move.to()),
+                .or(() -> needsArrow ? Optional.of(routes.beside(from, to, others.size())) : Optional.empty())
+                .map(route -> new Link(move.from().part((move.from().part() + " to " + move.to()).strip()), LinkKind.MOVE, move.name() + " moves", Set.of(move.from(), move.to()),
                 new Statement.Consequence(Optional.empty()), route,
-                Link.End.SQUARE, Link.End.TRIANGLE, "");
+                Link.End.SQUARE, Link.End.TRIANGLE, ""));
     }
 }

@@ -59,7 +59,7 @@ final class PathLegs {
                 }
                 default -> {
                     walls.add(routes.outer(box).bounds());
-                    CableSpace.ports(box).ifPresent(walls::add);
+                    CableSpace.ports(box, seen).ifPresent(walls::add);
                 }
             }
         }

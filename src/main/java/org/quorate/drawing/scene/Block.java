@@ -59,6 +59,14 @@ record Block(Rect world, double width, double height, Spacing spacing, BiConsume
                 });
     }
 
+    /// Returns this block left of another one, which keeps its least size at the upper right.
+    Block leftOf(Block right, double gap) {
+        return new Block(world, width + gap + right.width, Math.max(height, right.height), spacing, (area, boxes) -> {
+            fill(new Rect(area.x(), area.y(), area.width() - gap - right.width, area.height()), boxes);
+            right.fill(new Rect(area.right() - right.width, area.y(), right.width, right.height), boxes);
+        });
+    }
+
     void fill(Rect area, List<Placed> boxes) {
         filler.accept(area, boxes);
     }

@@ -68,9 +68,11 @@ final class Cards {
             }
             case HOST -> new Heading(name, HOST_NAME, counted(box), BEFORE_NAME + 1, (detail.isOverview() ? 1 : 2) * Pixels.SLOT + 2,
                     Pixels.HOST_HEADER);
-            case VM, GROUP, SERVICE -> changed.move(box.id()).map(move -> row(move.caption(name), Heading.NAME, ""))
+            case VM, GROUP, SERVICE -> changed.move(box.id())
+                    .map(move -> new Heading(move.caption(name), Heading.NAME, "", BESIDE_NAME, Pixels.SLOT + 1, Pixels.ROW + 1.5))
                     .orElseGet(() -> row(name, box.kind() == Kind.SERVICE ? Heading.DETAIL : Heading.NAME, firstService(box)));
-            case STORAGE, QUORUM_DEVICE, PDU -> row(name, Heading.DETAIL, "");
+            case STORAGE, QUORUM_DEVICE -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, Pixels.SLOT, Pixels.ROW + 1);
+            case PDU -> row(name, Heading.DETAIL, "");
             case NETWORK -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, 2, Pixels.ROW - 1);
             case SWITCH, SITE_LINK, FENCE_DEVICE -> new Heading(name, Heading.NAME, "", BESIDE_NAME, BESIDE_NAME, Pixels.ROW + 1);
             case TRAY -> new Heading("Not placed", Heading.NAME, counted(box), 0, Pixels.SLOT, Pixels.TITLE);
@@ -150,9 +152,9 @@ final class Cards {
         }
         double gap = box.kind() == Kind.HOST ? 2 : 1;
         if (!staying.isEmpty()) {
-            rows.addFirst(Slices.of(staying, (_, _, isRow) -> isRow ? 2 : gap));
+            rows.addFirst(Slices.inColumns(staying, (_, _, isRow) -> isRow ? 2 : gap));
         }
-        Optional<Block> block = rows.isEmpty() ? Optional.empty() : Optional.of(Slices.column(rows, gap));
+        Optional<Block> block = rows.isEmpty() ? Optional.empty() : Optional.of(Slices.column(rows, 2));
         contents.put(box.id(), block);
         return block;
     }

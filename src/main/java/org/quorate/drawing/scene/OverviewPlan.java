@@ -16,13 +16,15 @@ import org.quorate.layout.Rect;
 /// Plans the overview for one [Detail]: the least size of each site and rack, with room for all names and lines. Sizes are in pixels.
 ///
 /// A place has its name at the top, then its switches, then its contents as they lie at the detailed level. The cables of its cards end
-/// on one bundle card above them.
+/// on one bundle card above or beside them.
 final class OverviewPlan {
     private static final double PADDING = 3;
     /// The visible part of a site link beside its label.
     private static final double LEG = 3 * Pixels.TRACK;
     /// The contents of a place grow to at most this multiple of their natural size.
     private static final double MOST_GROWTH = 1.3;
+    /// The lines of a place seldom all pass one point. If they do, the router narrows the tracks.
+    private static final int MOST_TRACKS = 10;
     /// The space left of the hosts of a rack for the arrows of a what-if.
     private static final double GUTTER = 9;
 
@@ -30,9 +32,12 @@ final class OverviewPlan {
     private final Cards cards;
     private final Summary summary;
     private final boolean isNarrow;
+    private final boolean isLow;
     private final Optional<Block> root;
 
-    OverviewPlan(Arrangement arrangement, Cards cards) {
+    /// @param isLow whether bundle cards are beside the cards, which saves height and costs width
+    OverviewPlan(Arrangement arrangement, Cards cards, boolean isLow) {
+        this.isLow = isLow;
         this.arrangement = arrangement;
         this.cards = cards;
         summary = new Summary(cards);
@@ -44,10 +49,6 @@ final class OverviewPlan {
         return cards;
     }
 
-    Summary summary() {
-        return summary;
-    }
-
     /// Returns the least zoom at which the plan fits a canvas into which the detailed layout just fits.
     ///
     /// @param shape the ratio of the canvas's width to its height
@@ -56,6 +57,11 @@ final class OverviewPlan {
         double width = Math.max(all.width(), all.height() * shape);
         double height = Math.max(all.height(), all.width() / shape);
         return root.map(block -> Math.max(block.width() / width, block.height() / height)).orElse(0.0);
+    }
+
+    /// Whether its height, and not its width, sets its least zoom.
+    boolean isTallerThan(double shape) {
+        return root.filter(block -> block.width() < shape * block.height()).isPresent();
     }
 
     /// Returns the boxes directly in places, each after the box around it.
@@ -71,7 +77,7 @@ final class OverviewPlan {
     }
 
     private static double corridor(int tracks) {
-        return tracks == 0 ? 0 : (tracks + 1) * Pixels.TRACK;
+        return tracks == 0 ? 0 : (Math.min(tracks, MOST_TRACKS) + 1) * Pixels.TRACK;
     }
 
     private Block place(Placed place) {
@@ -136,7 +142,7 @@ final class OverviewPlan {
     }
 
     private Block body(Placed place, List<Block> blocks, double corridor) {
-        Block body = Slices.of(blocks, (first, second, isRow) -> {
+        Block body = Slices.inRows(blocks, (first, second, isRow) -> {
             boolean hasLink = first.spacing() == Block.Spacing.SITE_LINK || second.spacing() == Block.Spacing.SITE_LINK;
             boolean hasTrunks = second.spacing() == Block.Spacing.CABLES && (!isRow || place.kind() == Kind.ROOT);
             return Math.max(hasLink ? LEG : Pixels.TRACK, hasTrunks ? corridor : 0);
@@ -154,7 +160,7 @@ final class OverviewPlan {
         if (isNarrow && !hasPlaces) {
             return Slices.column(blocks, 1).withCorridor(corridor);
         }
-        Block rows = Slices.of(blocks.stream().map(block -> block.limited(Pixels.SLOT, 0)).toList(),
+        Block rows = Slices.inRows(blocks.stream().map(block -> block.limited(Pixels.SLOT, 0)).toList(),
                 (_, _, isRow) -> isRow ? 3 * Pixels.TRACK : Math.max(corridor, Pixels.TRACK));
         Rect across = below.map(rows.world()::union).orElse(rows.world());
         Block head = new Block(rows.world(), rows.width(), rows.height(), Block.Spacing.NONE, (area, boxes) -> {
@@ -165,7 +171,8 @@ final class OverviewPlan {
     }
 
     private Block withBundles(BoxId owner, List<Placed> cabled, Block block) {
-        return summary.bundles(owner.part("cables"), cabled).map(card -> card.above(block, 2).with(Block.Spacing.CABLES)).orElse(block);
+        return summary.bundles(owner.part("cables"), cabled)
+                .map(card -> (isLow ? block.leftOf(card, 2) : card.above(block, 2)).with(Block.Spacing.CABLES)).orElse(block);
     }
 
     private static Placed withoutPorts(Placed box) {
@@ -193,10 +200,10 @@ final class OverviewPlan {
                 blocks.addAll(named);
             } else {
                 Block stack = summary.stack(inDesignOrder(counted));
-                blocks.add(named.isEmpty() ? stack : Slices.column(List.of(stack, Slices.of(named, (_, _, _) -> 2)), 2));
+                blocks.add(named.isEmpty() ? stack : Slices.column(List.of(stack, Slices.inColumns(named, (_, _, _) -> 2)), 2));
             }
         }
-        return Slices.of(blocks, (_, _, isRow) -> isRow ? Pixels.TRACK : 2);
+        return Slices.inColumns(blocks, (_, _, isRow) -> isRow ? Pixels.TRACK : 2);
     }
 
     private List<Placed> inDesignOrder(List<Placed> members) {

@@ -38,21 +38,34 @@ final class Slices {
         }
     }
 
+    /// Cuts the blocks into rows wherever it can, as racks are arranged.
+    ///
     /// @param blocks at least one
-    static Block of(List<Block> blocks, Block.Gaps gaps) {
+    static Block inRows(List<Block> blocks, Block.Gaps gaps) {
+        return of(blocks, false, gaps);
+    }
+
+    /// Cuts the blocks into columns wherever it can, so that cards above each other have one width.
+    static Block inColumns(List<Block> blocks, Block.Gaps gaps) {
+        return of(blocks, true, gaps);
+    }
+
+    private static Block of(List<Block> blocks, boolean prefersColumns, Block.Gaps gaps) {
         if (blocks.size() == 1) {
             return blocks.getFirst();
         }
-        List<List<Block>> rows = runs(blocks, false);
-        List<List<Block>> columns = rows.size() > 1 ? List.of() : runs(blocks, true);
-        boolean isRow = columns.size() > 1;
-        List<List<Block>> runs = isRow ? columns : rows;
+        boolean isRow = prefersColumns;
+        List<List<Block>> runs = runs(blocks, isRow);
+        if (runs.size() == 1) {
+            isRow = !isRow;
+            runs = runs(blocks, isRow);
+        }
         if (runs.size() == 1) {
             // The blocks interlock, so no straight cut exists.
             isRow = spread(blocks, Rect::centerX) > spread(blocks, Rect::centerY);
             runs = halves(blocks, isRow ? Rect::centerX : Rect::centerY);
         }
-        return new Slices(runs.stream().map(run -> of(run, gaps)).toList(), isRow, gaps).block();
+        return new Slices(runs.stream().map(run -> of(run, prefersColumns, gaps)).toList(), isRow, gaps).block();
     }
 
     /// Returns the blocks in one column, wherever they are at the detailed level.

@@ -43,10 +43,13 @@ public final class ZoomedArrangement {
         this.arrangement = zooms.arrangement();
         this.zooms = zooms;
         this.asked = asked;
-        detail = zooms.detail(asked);
-        double least = detail.isOverview() ? zooms.plan(detail).leastZoom(asked.shape()) : 0;
-        view = asked.zoom() < least ? new View(least, false, asked.spare(), asked.shape()) : asked;
-        overview = detail.isOverview() ? Optional.of(zooms.overview(detail, view)) : Optional.empty();
+        Optional<Detail> inPlace = zooms.inPlace(asked);
+        Optional<OverviewPlan> plan = inPlace.isPresent() ? Optional.empty() : Optional.of(zooms.plan(asked));
+        double least = plan.map(present -> present.leastZoom(asked.shape())).orElse(0.0);
+        View legible = asked.zoom() < least ? new View(least, false, asked.spare(), asked.shape()) : asked;
+        view = legible;
+        detail = inPlace.orElseGet(() -> plan.orElseThrow().cards().detail());
+        overview = plan.map(present -> zooms.overview(present, legible));
     }
 
     /// As it is at 100 %.
@@ -121,7 +124,7 @@ public final class ZoomedArrangement {
 
     /// Returns the rows of a stack or a bundle card.
     public List<String> rows(Placed summary) {
-        Summary labels = zooms.plan(detail).summary();
+        Summary labels = new Summary(cards());
         List<Lead> bundles = summary.box().cabling().ports();
         return bundles.isEmpty() ? List.of(labels.stackLabel(summary.box().children()))
                 : bundles.stream().map(labels::bundleLabel).toList();

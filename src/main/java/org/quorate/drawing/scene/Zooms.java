@@ -1,5 +1,8 @@
 package org.quorate.drawing.scene;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,7 @@ final class Zooms {
     private final RoutedCables cables;
     private final Map<ShownDevices, Zooms> variants = new HashMap<>();
     private final Map<Detail, Cards> cards = new HashMap<>();
-    private final Map<Detail, OverviewPlan> plans = new HashMap<>();
+    private final Map<List<Object>, OverviewPlan> plans = new HashMap<>();
     private final Map<List<Object>, OverviewLayout> overviews = new HashMap<>();
     private @Nullable Directory directory;
     private @Nullable NamesLevel names;
@@ -64,26 +67,31 @@ final class Zooms {
         return new Zooms(other, topology, facts, otherChanges, other == arrangement ? cables : cables.next(other));
     }
 
-    /// Returns the most detail for which every name has room. If none has, it is the one that needs the least zoom.
-    synchronized Detail detail(View view) {
+    /// Returns what a view shows if all names have room at the positions of the detailed level.
+    synchronized Optional<Detail> inPlace(View view) {
         if (view.isFull()) {
-            return Detail.DETAILED;
+            return Optional.of(Detail.DETAILED);
         }
-        Optional<Detail> named = view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty() : names().at(view.zoom());
-        if (named.isPresent()) {
-            return named.get();
-        }
-        Detail smallest = Detail.OVERVIEWS.getFirst();
+        return view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty() : names().at(view.zoom());
+    }
+
+    /// Returns the overview with the most names that fits a view. If none does, it is the one that needs the least zoom.
+    synchronized OverviewPlan plan(View view) {
+        List<OverviewPlan> tried = new ArrayList<>();
         for (Detail detail : Detail.OVERVIEWS) {
             if (!detail.keepsChanged() && changed.named().isEmpty()) {
                 break;
             }
-            if (plan(detail).leastZoom(view.shape()) <= view.zoom()) {
-                return detail;
+            OverviewPlan plan = plan(detail, false);
+            tried.add(plan);
+            if (plan.leastZoom(view.shape()) > view.zoom() && plan.isTallerThan(view.shape())) {
+                tried.add(plan(detail, true));
             }
-            smallest = plan(detail).leastZoom(view.shape()) < plan(smallest).leastZoom(view.shape()) ? detail : smallest;
+            if (tried.getLast().leastZoom(view.shape()) <= view.zoom()) {
+                return tried.getLast();
+            }
         }
-        return smallest;
+        return Collections.min(tried, Comparator.comparingDouble(plan -> plan.leastZoom(view.shape())));
     }
 
     synchronized Directory directory() {
@@ -104,17 +112,16 @@ final class Zooms {
         return names;
     }
 
-    synchronized OverviewPlan plan(Detail detail) {
-        return plans.computeIfAbsent(detail, _ -> new OverviewPlan(arrangement, cards(detail)));
+    private OverviewPlan plan(Detail detail, boolean isLow) {
+        return plans.computeIfAbsent(List.of(detail, isLow), _ -> new OverviewPlan(arrangement, cards(detail), isLow));
     }
 
-    /// @param view at no less than the least zoom of the detail's plan
-    synchronized OverviewLayout overview(Detail detail, View view) {
-        OverviewPlan plan = plan(detail);
+    /// @param view at no less than the least zoom of the plan
+    synchronized OverviewLayout overview(OverviewPlan plan, View view) {
         double step = Math.max(plan.leastZoom(view.shape()), Math.pow(STEP, Math.floor(Math.log(view.zoom()) / Math.log(STEP))));
         if (overviews.size() > MOST_OVERVIEWS) {
             overviews.clear();
         }
-        return overviews.computeIfAbsent(List.of(detail, step), _ -> new OverviewLayout(plan, step));
+        return overviews.computeIfAbsent(List.of(plan, step), _ -> new OverviewLayout(plan, step));
     }
 }

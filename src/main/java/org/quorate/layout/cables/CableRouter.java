@@ -31,6 +31,7 @@ public final class CableRouter {
     private static final double FARTHEST_STRAIGHT = 70;
     private static final double ROW = 20;
     private static final double WRONG_SIDE = 6;
+    private static final List<Double> TIGHT_PITCHES = List.of(1.0, 0.8, 0.65);
 
     private final boolean isTight;
     private final TrackGrid grid;
@@ -40,6 +41,7 @@ public final class CableRouter {
     private final List<Riser> risers = new ArrayList<>();
     private final List<CableLine> lines = new ArrayList<>();
     private int trunks;
+    private boolean hasBlockedLine;
 
     private record PortEnd(Placed card, Lead lead, Point at) {}
 
@@ -83,9 +85,17 @@ public final class CableRouter {
     }
 
     /// Routes a layout that has little room. Trunks run directly beside the cards, and the names of places are among the boxes.
-    /// A line that finds no free track, or whose switch is not among the boxes, is left out.
+    /// If a line finds no free track, all lines are routed again on narrower tracks. On the narrowest, such a line may cross boxes.
     public static List<CableLine> routeTightly(List<Placed> boxes, double pitch) {
-        return route(new CableRouter(boxes, pitch, true));
+        List<CableLine> lines = List.of();
+        for (double share : TIGHT_PITCHES) {
+            CableRouter router = new CableRouter(boxes, pitch * share, true);
+            lines = route(router);
+            if (!router.hasBlockedLine) {
+                break;
+            }
+        }
+        return lines;
     }
 
     private static List<CableLine> route(CableRouter router) {
@@ -289,10 +299,7 @@ public final class CableRouter {
             approach.put(up, List.of(bottom));
         }
         approach.put(down, List.of(top));
-        CableLine branch = add(trunk, CableLine.Kind.TRUNK, first.card.id(), first.lead, approach).orElse(null);
-        if (branch == null) {
-            return;
-        }
+        CableLine branch = add(trunk, CableLine.Kind.TRUNK, first.card.id(), first.lead, approach);
         lines.add(branch);
         release(riser, trunk, grid.nearest(top.y()) - 2, grid.nearest(bottom.y()) + 2);
         for (PortEnd port : riser.ports) {
@@ -301,9 +308,10 @@ public final class CableRouter {
         }
     }
 
-    private Optional<CableLine> add(Trunk trunk, CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach) {
+    private CableLine add(Trunk trunk, CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach) {
         Optional<CableLine> line = trunk.add(kind, from, lead, approach, search);
-        return isTight || line.isPresent() ? line : Optional.of(trunk.direct(kind, from, lead, approach));
+        hasBlockedLine |= line.isEmpty();
+        return line.orElseGet(() -> trunk.direct(kind, from, lead, approach));
     }
 
     /// Frees the unused part of a riser's track. Near the ports it stays reserved, so that no other trunk seems to continue the riser.
@@ -335,7 +343,7 @@ public final class CableRouter {
                 continue;
             }
             if (link.from.kind() == Kind.SITE_LINK) {
-                add(linkTrunk(link), CableLine.Kind.SITE_LINK, link.from.id(), link.lead, approach).ifPresent(lines::add);
+                lines.add(add(linkTrunk(link), CableLine.Kind.SITE_LINK, link.from.id(), link.lead, approach));
                 continue;
             }
             Trunk own = linkTrunk(link);
@@ -343,7 +351,7 @@ public final class CableRouter {
             // An uplink that finds no track of its own joins the first one to the same switch.
             Optional<CableLine> separate = first == own || isShared(link, arriving) ? Optional.empty()
                     : own.add(CableLine.Kind.UPLINK, link.from.id(), link.lead, approach, search);
-            separate.or(() -> add(first, CableLine.Kind.UPLINK, link.from.id(), link.lead, approach)).ifPresent(lines::add);
+            lines.add(separate.orElseGet(() -> add(first, CableLine.Kind.UPLINK, link.from.id(), link.lead, approach)));
         }
     }
 
