@@ -58,10 +58,13 @@ record DiffMarks(Map<BoxId, Difference> signs, CableChanges cables, Optional<Dra
     }
 
     /// A box that is no longer there.
-    Optional<Group> of(Placed placed, ZoomedArrangement seen) {
+    ///
+    /// @param present draws it below the detailed level, where it must look like its neighbours
+    Optional<Group> of(Placed placed, ZoomedArrangement seen, Drawing present) {
         View view = seen.view();
         return Optional.ofNullable(gone.get(placed.id())).flatMap(name -> earlier.map(drawing -> name.map(said -> place(placed, said, view))
-                .orElseGet(() -> grey(placed, drawing.group(placed, drawing.scene().seen(view), room(placed)), view))));
+                .orElseGet(() -> grey(placed, view.isFull() ? drawing.unmarked(placed, drawing.scene().seen(view), room(placed))
+                        : present.unmarked(placed, seen, 0), view))));
     }
 
     private Group grey(Placed placed, Group was, View view) {

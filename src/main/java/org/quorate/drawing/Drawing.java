@@ -95,12 +95,12 @@ public final class Drawing {
 
     /// @param prospect how things stand in a what-if
     public Drawing(Scene scene, TextMeasure measure, Prospect prospect) {
-        this(scene, measure, prospect, new Directory(scene.facts()), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
+        this(scene, measure, prospect, new Directory(scene.facts(), scene.topology()), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
     }
 
     /// @param traces of an earlier design
     Drawing(Scene scene, TextMeasure measure, DiffMarks traces) {
-        this(scene, measure, Prospect.NONE, new Directory(scene.facts()), Emphasis.ALL, traces);
+        this(scene, measure, Prospect.NONE, new Directory(scene.facts(), scene.topology()), Emphasis.ALL, traces);
     }
 
     private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, Emphasis lights, DiffMarks traces) {
@@ -124,7 +124,7 @@ public final class Drawing {
         strips = new StripLook(scene);
         notes = new NoteLook(scene);
         compact = new CompactLook(scene, directory, names, crowns, prospect.hasShields());
-        moved = new MovedLook(scene, names, prospect.now());
+        moved = new MovedLook(scene, directory, names, prospect.now());
         links = new Links(scene, directory, measure, states);
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
@@ -197,13 +197,13 @@ public final class Drawing {
         return scene;
     }
 
-    /// Everything, in the order in which it is painted.
+    /// Everything, in the order in which it is painted. The list has a larger zoom than asked for if its names need that.
     public DisplayList list(View asked, LinkSet wanted) {
         Drawing complete = showing(wanted);
         if (complete != this) {
             return complete.list(asked, wanted);
         }
-        View view = asked.withSpare(prospect.reservesRow() && !prospect.isUndisturbed());
+        View view = scene.seen(asked.withSpare(prospect.reservesRow() && !prospect.isUndisturbed())).view();
         List<Group> groups = new ArrayList<>();
         for (Placed placed : scene.seen(view).boxes()) {
             groups.add(group(placed, view));
@@ -225,20 +225,25 @@ public final class Drawing {
     /// @param placed where it stands at the view's zoom
     public Group group(Placed placed, View asked) {
         ZoomedArrangement seen = scene.seen(asked);
-        return traces.of(placed, seen).orElseGet(() -> group(placed, seen, traces.room(placed)));
+        View view = seen.view();
+        return traces.of(placed, seen, this).orElseGet(() -> {
+            Group group = unmarked(placed, seen, traces.room(placed));
+            Group shown = lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view));
+            return withOutlines(shown, seen.departed(placed), view);
+        });
     }
 
+    /// A box without the colours and frames of a state, a difference or an overlay.
+    ///
     /// @param sign what texts leave free at the detailed level for a sign that is put there
-    Group group(Placed placed, ZoomedArrangement seen, double sign) {
+    Group unmarked(Placed placed, ZoomedArrangement seen, double sign) {
         View view = seen.view();
         double found = scene.worst(placed, view).isPresent() ? Badge.room(placed) : 0;
         Pen pen = new Pen(view, measure, placed.bounds(), view.isFull() ? Math.max(found, Math.max(sign, standing.room(placed))) : 0);
         look(placed, seen).ifPresent(look -> look.draw(traces.now(placed), pen));
         ports.draw(placed, seen, pen);
         String caption = Summary.is(placed) ? compact.caption(placed) : captions.of(placed);
-        Group group = new Group(placed.id(), caption, Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
-        Group shown = lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view));
-        return withOutlines(shown, seen.departed(placed), view);
+        return new Group(placed.id(), caption, Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
     }
 
     private Group withOutlines(Group host, List<Placed> departed, View view) {

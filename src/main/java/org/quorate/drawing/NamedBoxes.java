@@ -18,7 +18,7 @@ import org.quorate.layout.Placed;
 /// The boxes that a reader of a display list can identify.
 ///
 /// @param named      the boxes that show their whole name
-/// @param identified these, and the boxes with an abbreviated name or in a stack with a range of names
+/// @param identified these, and the boxes with an abbreviated name or in a counted stack
 public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
 
     public static NamedBoxes of(Scene scene, DisplayList list) {
@@ -30,9 +30,7 @@ public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
         for (Placed placed : scene.seen(list.view()).boxes()) {
             String text = texts.getOrDefault(placed.id(), "");
             if (Summary.is(placed)) {
-                if (text.contains(Abbreviations.ELLIPSIS)) {
-                    placed.box().children().forEach(member -> identified.add(member.id()));
-                }
+                placed.box().children().forEach(member -> identified.add(member.id()));
             } else if (text.contains(directory.name(placed.box()))) {
                 named.add(placed.id());
             } else if (text.contains(Abbreviations.ELLIPSIS)) {

@@ -34,6 +34,8 @@ final class HardwareFitting {
 
     /// These must be identifiable, or the picture is unreadable.
     private static final Set<Kind> ESSENTIAL = EnumSet.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.HOST);
+    /// Below this zoom, a failure is easier to follow in an excerpt.
+    private static final double LEAST_WHOLE = 0.5;
     /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
     private static final int MOST_CORRECTIONS = 3;
 
@@ -73,7 +75,7 @@ final class HardwareFitting {
             return FittedPicture.firstReadable(forms);
         }
         boolean omitsHosts = excerpt.root().count(Kind.HOST) < whole.root().count(Kind.HOST);
-        if (hasExcerpt && omitsHosts && own.seen(view(zoom(own))).detail().isOverview()) {
+        if (hasExcerpt && omitsHosts && zoom(own) < LEAST_WHOLE) {
             addForms(forms, excerpt);
         } else {
             forms.add(() -> drawn(own));
@@ -103,9 +105,11 @@ final class HardwareFitting {
     private FittedPicture drawn(Scene normal) {
         LinkSet links = HardwarePicture.links(options);
         Drawing drawing = picture.drawing(normal, options).showing(links);
-        DisplayList list = drawing.list(view(zoom(drawing.scene())), links);
-        for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < list.view().zoom(); i++) {
-            list = drawing.list(view(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);
+        double zoom = zoom(drawing.scene());
+        DisplayList list = drawing.list(view(zoom), links);
+        for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < zoom; i++) {
+            zoom = free.zoom(list.bounds()) * (1 - 0.005 * (i + 1));
+            list = drawing.list(view(zoom), links);
         }
         Scene scene = drawing.scene();
         NamedBoxes names = NamedBoxes.of(scene, list);
@@ -116,7 +120,7 @@ final class HardwareFitting {
         FittedPicture fitted = FittedPicture.of(list, targets, legend, area).omitting(omitted(scene));
         boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))
                 .allMatch(box -> names.identified().contains(box.id()));
-        boolean isShrunk = scene.seen(list.view()).view().zoom() > list.view().zoom();
+        boolean isShrunk = list.view().zoom() > zoom;
         return hasAllNames && !isShrunk ? fitted : fitted.unreadable();
     }
 

@@ -97,12 +97,12 @@ class DrawingTest {
     }
 
     @Test
-    void guestsAreNamedFromThirtyPercentOn() {
+    void namesGiveWayToCountsFromTheInside() {
         Drawing drawing = drawing(FixedDesigns.named("scale-out-16-64-64"));
         assertThat(texts(drawing.list(View.at(0.39), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64", "web01", "pdu-a1");
-        assertThat(texts(drawing.list(View.at(0.3), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64").doesNotContain("web01");
-        assertThat(texts(drawing.list(View.at(0.2), FencingOverlay.LINKS)).map(Shape.Text::text)).contains("node16", "25 fence devices").doesNotContain("guest64");
-        assertThat(texts(drawing.list(View.at(0.12), LinkSet.NONE)).map(Shape.Text::text)).contains("rack-a", "node01", "+5").doesNotContain("node16");
+        assertThat(texts(drawing.list(View.at(0.27), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64").doesNotContain("web01");
+        assertThat(texts(drawing.list(View.at(0.21), FencingOverlay.LINKS)).map(Shape.Text::text)).contains("node16", "4 VMs", "25 fence devices").doesNotContain("guest64");
+        assertThat(texts(drawing.list(View.at(0.05), LinkSet.NONE)).map(Shape.Text::text)).contains("rack-a", "4 hosts").doesNotContain("node16");
     }
 
     @Test

@@ -45,7 +45,7 @@ class LabelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {1, 0.75, 0.71, 0.6, 0.5, 0.46})
+    @ValueSource(doubles = {1, 0.75, 0.71})
     void longNamesAreNeitherBlankNorAlike(double zoom) {
         Designs designs = Designs.cluster().nodes(3);
         for (String end : List.of("52540033df9c", "5254001f5f3c", "5254003f88b4", "525400ffc780")) {

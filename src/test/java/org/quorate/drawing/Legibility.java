@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.drawing.look.NameTags;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Palette;
@@ -51,7 +52,8 @@ public final class Legibility {
 
     private static Legibility painted(DisplayList list, TextMeasure measure) {
         Legibility legibility = new Legibility(list, measure);
-        list.groups().forEach(group -> {
+        // The name tag of a selected object lies over the picture, as a tooltip does.
+        list.groups().stream().filter(group -> !group.id().part().equals(NameTags.PART)).forEach(group -> {
             group.shapes().forEach(legibility::paint);
             legibility.frame(group);
         });

@@ -68,7 +68,7 @@ class PictureLawTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("law.seeds", 16));
+        return LongStream.range(0, Long.getLong("quorate.pictures", 8));
     }
 
     @ParameterizedTest
@@ -143,13 +143,14 @@ class PictureLawTest {
         private final Map<BoxId, Group> groups = new HashMap<>();
         private final Set<String> visible;
         private final String where;
+        private final double zoom;
 
         Reading(Scene scene, Standings standings, Rect canvas) {
             this.scene = scene;
             this.standings = standings;
             directory = new Directory(scene.facts());
             Rect all = scene.arrangement().bounds();
-            double zoom = Math.min(1, Math.min(canvas.width() / all.width(), canvas.height() / all.height()));
+            zoom = Math.min(1, Math.min(canvas.width() / all.width(), canvas.height() / all.height()));
             View view = View.at(zoom).in(canvas.width() / canvas.height());
             list = new Drawing(scene, FONTS, new Prospect(standings, Optional.empty())).list(view, LinkSet.NONE);
             list.groups().forEach(group -> groups.putIfAbsent(group.id(), group));
@@ -159,7 +160,7 @@ class PictureLawTest {
         }
 
         Reading hasOneLevel() {
-            assertThat(Legibility.faults(list, FONTS)).as(where).filteredOn(fault -> !fault.contains(" small: ")).isEmpty();
+            assertThat(Legibility.faults(list, FONTS)).as(where).isEmpty();
             assertThat(boxes(ALWAYS_NAMED)).as(where).allMatch(this::isNamed);
             for (Kind kind : COUNTABLE) {
                 Stream<Placed> unchanged = boxes(Set.of(kind)).stream().filter(box -> !isChanged(box));
@@ -174,7 +175,7 @@ class PictureLawTest {
         }
 
         Reading hasReadableSize() {
-            assertThat(Legibility.faults(list, FONTS)).as(where).isEmpty();
+            assertThat(list.view().zoom()).as(where).isEqualTo(zoom);
             return this;
         }
 

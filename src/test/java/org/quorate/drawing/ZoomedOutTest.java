@@ -52,9 +52,9 @@ class ZoomedOutTest {
     }
 
     @Test
-    void portsAndSwitchesNameTheirNetworks() {
-        for (double zoom : new double[] {0.74, 0.6, 0.45}) {
-            assertThat(texts("r1n1", zoom)).as("at %s", zoom).contains("r1n1", "ring0", "BMC");
+    void portsNameTheirSwitchesAndSwitchesTheirNetworks() {
+        for (double zoom : new double[] {0.74, 0.6, 0.5}) {
+            assertThat(texts("r1n1", zoom)).as("at %s", zoom).contains("r1n1", "ring0 → sw1", "BMC → swm1");
             assertThat(texts("swm1", zoom)).as("at %s", zoom).containsExactly("swm1", "mgmt");
         }
     }
@@ -62,7 +62,7 @@ class ZoomedOutTest {
     @Test
     void alikeHostsAreAStackWithCountedCables() {
         assertThat(texts(new Drawing(SCENE, FONTS).list(FAR, LinkSet.NONE).groups().stream()))
-                .contains("rack2", "sw2", "swm2", "r2n1…20", "20 × ring0", "20 × BMC").doesNotContain("r2n2");
+                .contains("rack2", "sw2", "swm2", "r2n1…20", "20 → sw2", "20 → swm2").doesNotContain("r2n2");
     }
 
     @Test
@@ -72,6 +72,12 @@ class ZoomedOutTest {
         Drawing drawing = new Drawing(SCENE.marking(List.of(finding)), FONTS);
         assertThat(drawing.badge(cell, FAR).orElseThrow().bounds().centerX()).isCloseTo(cell.bounds().centerX(), within(0.01));
         assertThat(drawing.badge(SCENE.seen(FAR).show(id("r2n8")).orElseThrow(), FAR)).isEmpty();
+    }
+
+    @Test
+    void aSelectedHostOfAStackKeepsItsName() {
+        assertThat(texts(new Drawing(SCENE, FONTS).list(FAR, LinkSet.of(Set.of(id("r2n7")))).groups().stream())).contains("r2n7")
+                .doesNotContain("r2n8");
     }
 
     @Test

@@ -174,10 +174,10 @@ class SlideLawTest {
     }
 
     @Test
-    void foldedHostsAreInOrder() throws Exception {
+    void stackedHostsAreNamedByTheirRange() throws Exception {
         Design design = remoteRacks(15);
 
-        assertThat(texts(design, Facts.of(design.topology()), slideOf(HardwarePicture.NORMAL))).containsSequence("r9n1", "r9n2", "r9n3");
+        assertThat(texts(design, Facts.of(design.topology()), slideOf(HardwarePicture.NORMAL))).contains("r9n1…20");
     }
 
     @Test

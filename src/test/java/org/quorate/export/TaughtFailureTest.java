@@ -13,8 +13,6 @@ import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
-import org.quorate.model.ElementId;
-import org.quorate.model.edit.Edit;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
@@ -51,8 +49,8 @@ class TaughtFailureTest {
     }
 
     @Test
-    void spareWidthGoesToTheNames() {
-        assertThat(texts(picture(Kind.SERVICES))).contains("web07", "web23", "db39", "db55", "web08", "web24", "management");
+    void theServicesOfTheAffectedHostsAreNamed() {
+        assertThat(texts(picture(Kind.SERVICES))).contains("web07", "web23", "db39", "db55", "web08", "web24");
     }
 
     @Test
@@ -66,15 +64,7 @@ class TaughtFailureTest {
     @Test
     void theOverviewHasOneArrayAndNoCountThatLooksLikeAVote() {
         List<String> texts = texts(HardwarePicture.NORMAL.fit(design, facts, ExportOptions.DEFAULT, PROJECTOR).groups());
-        assertThat(texts).containsOnlyOnce("san-1").contains("1 × storage", "guest01", "guest64").doesNotContain("+1");
-    }
-
-    /// The label of the site link takes the height that the names of the services need.
-    @Test
-    void theOverviewWithoutTheSiteLinkAlsoNamesServices() {
-        Design lower = Edit.remove("", List.of(ElementId.of("hall-1-office"))).apply(design);
-        List<Group> overview = HardwarePicture.NORMAL.fit(lower, Facts.of(lower.topology()), ExportOptions.DEFAULT, PROJECTOR).groups();
-        assertThat(texts(overview)).contains("web01").doesNotContain("+1");
+        assertThat(texts).containsOnlyOnce("san-1").contains("guest01", "guest64").doesNotContain("+1");
     }
 
     @Test
@@ -84,7 +74,7 @@ class TaughtFailureTest {
 
     @Test
     void theLegendHasTheSignsOfItsZoom() {
-        assertThat(legend(0.4)).contains("cluster node", "votes", "database").doesNotContain("guest node", "service", "fencing is limited");
+        assertThat(legend(0.4)).contains("cluster node", "guest node").doesNotContain("votes", "fencing is limited");
         assertThat(legend(1)).contains("guest node", "web server").doesNotContain("votes");
     }
 

@@ -59,7 +59,7 @@ public final class Chips {
 
     /// How far chips may reach into a machine without covering a text or a sign.
     private double inset(Placed machine) {
-        return view.isFull() && machine.kind() == Kind.HOST ? Sizes.PADDING - 2 : 5;
+        return view.isFull() && machine.kind() == Kind.HOST ? Sizes.PADDING - 2 : view.isFull() ? 5 : Pixels.PADDING - 1;
     }
 
     /// Whether they have room. Those of a VM, or of a host seen from afar, would run into the chips of the next one.

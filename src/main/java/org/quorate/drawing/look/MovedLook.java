@@ -2,6 +2,7 @@ package org.quorate.drawing.look;
 
 import java.util.stream.Stream;
 import org.quorate.drawing.scene.ChangedBoxes;
+import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Heading;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.ZoomedArrangement;
@@ -16,7 +17,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
 
 /// Draws what has moved in a what-if: the box on its new machine, and its outline on the former one.
-public record MovedLook(Scene scene, BoxNames names, Standings now) implements Look {
+public record MovedLook(Scene scene, Directory directory, BoxNames names, Standings now) implements Look {
     private static final Font CAPTION = Font.text(11.5, Weight.SEMI_BOLD);
     private static final double LEFT = 9;
 
@@ -37,14 +38,19 @@ public record MovedLook(Scene scene, BoxNames names, Standings now) implements L
         String name = names.of(placed);
         if (!pen.view().isFull()) {
             Heading heading = seen.heading(placed);
-            pen.text(Pixels.PADDING + 1, seen.headingMiddle(placed) + 3.5, heading.name(), heading.font(), ink, pen.width() - Pixels.SLOT);
+            double baseline = seen.headingMiddle(placed) + 3.5;
+            double end = pen.text(heading.left(), baseline, heading.name(), heading.font(), ink, pen.width() - Pixels.SLOT);
+            pen.whole(end + Heading.BEFORE_REMARK, baseline, runs ? heading.remark() : "", Heading.REMARK, ink, pen.width() - Pixels.SLOT);
             return;
         }
         double baseline = Math.min(header, Sizes.COMPACT) / 2 + pen.view().text(CAPTION.size()) * 0.36;
         double right = pen.width() - StandingTags.MOVE_SIGN - 6;
         String text = Stream.of(move.caption(name), name + " ← " + move.from()).filter(each -> LEFT + pen.textWidth(each, CAPTION) <= right)
                 .findFirst().orElseGet(() -> names.fitted(placed, CAPTION, right - LEFT, pen).orElse(""));
-        pen.whole(LEFT, baseline, text, CAPTION, ink, right + 1);
+        double end = pen.whole(LEFT, baseline, text, CAPTION, ink, right + 1);
+        if (runs && placed.isClosed() && placed.box().children().size() == 1) {
+            pen.whole(end + 6, baseline, directory.name(placed.box().children().getFirst()), Heading.REMARK, ink, right);
+        }
     }
 
     /// Draws the former seat of a box, with the pen of that seat.

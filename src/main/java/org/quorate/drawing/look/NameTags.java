@@ -26,6 +26,7 @@ import org.quorate.text.Ranges;
 
 /// Names the selected objects that a picture only counts. A tag hangs below the box that stands for them.
 public record NameTags(Scene scene, Directory directory, TextMeasure measure) {
+    public static final String PART = "name of the selection";
     private static final int MOST_TAGS = 12;
 
     public List<Group> of(Set<ElementId> selected, View view) {
@@ -53,6 +54,6 @@ public record NameTags(Scene scene, Directory directory, TextMeasure measure) {
         Pen pen = new Pen(view, measure, bounds);
         pen.ground(Token.ACCENT);
         pen.textMiddle(width / 2, pen.height() / 2 + 3.4, text, Heading.NAME, Token.ACCENT_INK);
-        return new Group(around.part("name of the selection"), text, Group.Layer.MARKS, bounds, pen.shapes());
+        return new Group(around.part(PART), text, Group.Layer.MARKS, bounds, pen.shapes());
     }
 }

@@ -190,13 +190,12 @@ public final class StandingTags {
     }
 
     private boolean isFree(Shape.Text text, List<Group> tags) {
-        // The networks of a switch are written on their colours.
-        boolean isName = text.font().weight() == Weight.SEMI_BOLD && text.ink() != Token.HOST;
-        if (isName || text.anchor() == Anchor.MIDDLE) {
+        boolean isName = text.font().weight() == Weight.SEMI_BOLD && text.ink() == Token.INK;
+        if (isName || text.anchor() == Anchor.MIDDLE && text.text().length() < 3) {
             return true;
         }
         double width = measure.width(text.text(), text.font());
-        double left = text.anchor() == Anchor.START ? text.x() : text.x() - width;
+        double left = text.x() - (text.anchor() == Anchor.START ? 0 : text.anchor() == Anchor.END ? width : width / 2);
         Rect area = new Rect(left, text.baseline() - text.font().size() * 0.7, width, text.font().size() * 0.7);
         return tags.stream().noneMatch(tag -> tag.bounds().overlaps(area));
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Pixels;
@@ -57,6 +58,10 @@ final class Cards {
         return directory.name(box);
     }
 
+    Optional<MachineRole> role(Placed card) {
+        return card.id().element().filter(_ -> card.kind() == Kind.HOST).map(directory::role);
+    }
+
     Heading heading(Placed box) {
         String name = name(box.box());
         return switch (box.kind()) {
@@ -69,7 +74,8 @@ final class Cards {
             case HOST -> new Heading(name, HOST_NAME, counted(box), BEFORE_NAME + 1, (detail.isOverview() ? 1 : 2) * Pixels.SLOT + 2,
                     Pixels.HOST_HEADER);
             case VM, GROUP, SERVICE -> changed.move(box.id())
-                    .map(move -> new Heading(move.caption(name), Heading.NAME, "", BESIDE_NAME, Pixels.SLOT + 1, Pixels.ROW + 1.5))
+                    .map(move -> new Heading(move.caption(name), Heading.NAME, firstService(box), BESIDE_NAME, Pixels.SLOT + 1,
+                            Pixels.ROW + 1.5))
                     .orElseGet(() -> row(name, box.kind() == Kind.SERVICE ? Heading.DETAIL : Heading.NAME, firstService(box)));
             case STORAGE, QUORUM_DEVICE -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, Pixels.SLOT, Pixels.ROW + 1);
             case PDU -> row(name, Heading.DETAIL, "");
@@ -104,6 +110,7 @@ final class Cards {
         return String.join(", ", counts);
     }
 
+    /// Returns the service that a VM names in place of its contents, if it is only one row.
     private String firstService(Placed vm) {
         List<Box> services = vm.box().children();
         if (!vm.isClosed() || services.isEmpty() || !detail.names(Kind.SERVICE)) {

@@ -35,6 +35,7 @@ import org.quorate.text.Count;
 public final class Directory {
 
     private final Topology topology;
+    private final Topology drawn;
     private final Facts facts;
     private final Map<ElementId, Node> nodes = new HashMap<>();
     private final Map<ElementId, Primitive> makers = new HashMap<>();
@@ -47,6 +48,12 @@ public final class Directory {
     private final Map<String, Set<String>> tags = new HashMap<>();
 
     public Directory(Facts facts) {
+        this(facts, facts.topology());
+    }
+
+    /// @param drawn has the objects of all boxes, in a comparison also the removed ones
+    public Directory(Facts facts, Topology drawn) {
+        this.drawn = drawn;
         this.facts = facts;
         this.topology = facts.topology();
         for (Node node : facts.nodes().all()) {
@@ -96,7 +103,7 @@ public final class Directory {
     public String name(Box box) {
         boolean isMachine = box.kind() == Kind.HOST || box.kind() == Kind.VM;
         return box.id().element().filter(_ -> isMachine).flatMap(this::node).map(Node::name)
-                .or(() -> box.id().element().flatMap(topology::find)
+                .or(() -> box.id().element().flatMap(drawn::find)
                         .map(element -> element instanceof Bundle ? box.id().part() : element.name()))
                 .orElse("");
     }

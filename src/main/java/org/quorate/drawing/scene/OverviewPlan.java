@@ -3,9 +3,11 @@ package org.quorate.drawing.scene;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
@@ -25,8 +27,8 @@ final class OverviewPlan {
     private static final double MOST_GROWTH = 1.3;
     /// The lines of a place seldom all pass one point. If they do, the router narrows the tracks.
     private static final int MOST_TRACKS = 10;
-    /// The space left of the hosts of a rack for the arrows of a what-if.
-    private static final double GUTTER = 9;
+    /// The space left of the hosts for power lines, fencing lines and the arrows of a what-if.
+    private static final double GUTTER = 14;
 
     private final Arrangement arrangement;
     private final Cards cards;
@@ -84,8 +86,8 @@ final class OverviewPlan {
         Heading heading = cards.heading(place);
         Optional<Block> contents = contents(place);
         double padding = isNarrow ? PADDING - 1 : PADDING;
-        boolean hasArrows = !cards.changed().moves().isEmpty() && cards.changed().named().contains(place.id());
-        double left = hasArrows && place.box().children(Kind.HOST).findAny().isPresent() ? GUTTER : padding;
+        boolean hasGutter = cards.detail().names(Kind.HOST) || cards.changed().named().contains(place.id());
+        double left = hasGutter && place.box().children(Kind.HOST).findAny().isPresent() ? GUTTER : padding;
         int tracks = place.box().cabling().tracks();
         boolean hasUplinks = place.box().children(Kind.SWITCH).anyMatch(device -> !device.cabling().links().isEmpty());
         double top = heading.height() + (hasUplinks && !isNarrow ? Pixels.TRACK : 0);
@@ -199,16 +201,24 @@ final class OverviewPlan {
             if (counted.isEmpty()) {
                 blocks.addAll(named);
             } else {
-                Block stack = summary.stack(inDesignOrder(counted));
-                blocks.add(named.isEmpty() ? stack : Slices.column(List.of(stack, Slices.inColumns(named, (_, _, _) -> 2)), 2));
+                List<Block> rows = new ArrayList<>(stacks(counted));
+                if (!named.isEmpty()) {
+                    rows.add(Slices.inColumns(named, (_, _, _) -> 2));
+                }
+                blocks.add(Slices.column(rows, 2));
             }
         }
         return Slices.inColumns(blocks, (_, _, isRow) -> isRow ? Pixels.TRACK : 2);
     }
 
-    private List<Placed> inDesignOrder(List<Placed> members) {
+    /// Returns a stack for each role, with its members in the order of the design. Narrow racks have one for all roles.
+    private List<Block> stacks(List<Placed> members) {
         Map<BoxId, Integer> order = new HashMap<>();
         arrangement.find(members.getFirst().parent()).orElseThrow().box().children().forEach(box -> order.put(box.id(), order.size()));
-        return members.stream().sorted(Comparator.comparingInt(card -> order.getOrDefault(card.id(), 0))).toList();
+        Map<Optional<MachineRole>, List<Placed>> byRole = new LinkedHashMap<>();
+        for (Placed card : members.stream().sorted(Comparator.comparingInt(each -> order.getOrDefault(each.id(), 0))).toList()) {
+            byRole.computeIfAbsent(isNarrow ? Optional.empty() : cards.role(card), _ -> new ArrayList<>()).add(card);
+        }
+        return byRole.values().stream().map(summary::stack).toList();
     }
 }

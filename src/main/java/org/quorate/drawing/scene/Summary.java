@@ -73,7 +73,7 @@ public final class Summary {
         Rect world = members.stream().map(Placed::bounds).reduce(Rect::union).orElseThrow();
         double square = Math.ceil(Math.sqrt(members.size() * world.width() / world.height())) * SMALLEST_CELL;
         double width = Math.max(Heading.width(stackLabel(boxes), Heading.NAME), square) + 2 * INSET;
-        Box stack = new Box(first.parent().part("stack of " + first.kind()), Kind.TRAY, boxes, 1, true);
+        Box stack = new Box(first.parent().part("stack of " + first.id()), Kind.TRAY, boxes, 1, true);
         return new Block(world, width, height(members.size(), width, SMALLEST_CELL), Block.Spacing.NONE, (area, placed) -> {
             int pitch = LARGEST_CELL;
             while (pitch > SMALLEST_CELL && height(members.size(), area.width(), pitch) > area.height()) {

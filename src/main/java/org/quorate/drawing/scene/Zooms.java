@@ -96,7 +96,7 @@ final class Zooms {
 
     synchronized Directory directory() {
         if (directory == null) {
-            directory = new Directory(facts);
+            directory = new Directory(facts, topology);
         }
         return directory;
     }

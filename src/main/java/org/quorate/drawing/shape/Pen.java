@@ -119,7 +119,7 @@ public final class Pen {
 
     /// From afar, boxes are many and square corners are quicker to paint.
     public double radius() {
-        return view.isFull() ? RADIUS : view.zoom() >= 0.5 ? RADIUS / 2 : 0;
+        return view.isFull() ? RADIUS : 0;
     }
 
     /// The bar of colour at the left edge, which says the kind.

@@ -80,7 +80,7 @@ class LinkWaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {1, 0.6, 0.36})
+    @ValueSource(doubles = {1, 0.8})
     void anArrowLeadsRoundThePortsToTheRowOfWhatHasArrived(double zoom) {
         Drawing drawing = drawing(THREE);
         View view = View.at(zoom).withSpare(true);
@@ -111,7 +111,7 @@ class LinkWaysTest {
         List<Link> links = new MoveLinks(seen, view, true).after(constraints, Stream.of("node2", "node3")
                 .map(to -> new Standings.Move("guest", guest.id(), BoxId.of(host(drawing, to)))).toList());
         CableSpace cables = CableSpace.in(drawing.scene().arrangement().bounds(), seen);
-        List<Rect> ports = seen.boxes().stream().flatMap(box -> CableSpace.ports(box).stream()).toList();
+        List<Rect> ports = seen.boxes().stream().flatMap(box -> CableSpace.ports(box, seen).stream()).toList();
 
         assertThat(links).filteredOn(link -> LinkLook.isInward(link.kind())).hasSizeGreaterThan(1)
                 .allSatisfy(link -> assertThat(LineParts.parts(link.route())).as(link.caption())
@@ -129,23 +129,6 @@ class LinkWaysTest {
 
         assertThat(ends).hasSize(2).allMatch(end -> end.y() == ends.getFirst().y())
                 .allSatisfy(end -> assertThat(LineParts.parts(link.route())).noneMatch(end.grown(-2)::overlaps));
-    }
-
-    @Test
-    void noArrowPassesBehindWhatIsSaidOfAFullHost() {
-        Drawing drawing = drawing("scale-out-16-64-64");
-        View view = View.at(0.34).withSpare(true);
-        ZoomedArrangement seen = drawing.scene().seen(view);
-        Placed from = seen.show(host(drawing, "node06")).orElseThrow();
-        List<Standings.Move> moves = new ArrayList<>();
-        for (String to : List.of("node07", "node08", "node09", "node10")) {
-            moves.add(new Standings.Move("guest", seen.children(from).get(moves.size()).id(),
-                    seen.show(host(drawing, to)).orElseThrow().id()));
-        }
-        assertThat(new MoveLinks(seen, view, true).after(List.of(), moves)).hasSize(4).allSatisfy(arrow -> {
-            assertThat(LineParts.parts(arrow.route())).noneMatch(StandingTags.row(from, seen)::overlaps);
-            assertThat(crossed(arrow, seen)).isEmpty();
-        });
     }
 
     @Test

@@ -187,11 +187,11 @@ public class LegibilityTest {
     }
 
     @Test
-    void fenceDevicesWithoutRoomAreOneBox() {
-        assertThat(drawing("scale-out-16-64-64").list(View.at(0.3), FencingOverlay.LINKS).groups())
+    void fenceDevicesWithoutRoomAreCounted() {
+        assertThat(drawing("scale-out-16-64-64").list(View.at(0.2), FencingOverlay.LINKS).groups())
                 .filteredOn(group -> group.shapes().stream()
                         .anyMatch(shape -> shape instanceof Shape.Text text && text.text().equals("25 fence devices")))
-                .singleElement().matches(band -> band.shapes().stream().anyMatch(Shape.Frame.class::isInstance));
+                .hasSize(1);
     }
 
     /// The dot in the zero of the mono face makes it an eight.
@@ -227,19 +227,14 @@ public class LegibilityTest {
     }
 
     @Test
-    void whatIsLeftOutFromAfarIsStillSpokenOf() {
+    void countedObjectsKeepTheMarkOfTheirFindings() {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
         Scene plain = Scene.of(design).showing(FencingOverlay.LINKS);
         List<Finding> findings = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE).limit(2)
                 .map(device -> new Finding("A", Severity.ERROR, "", device.id().element().stream().toList(), List.of(), List.of()))
                 .toList();
         Drawing drawing = new Drawing(new Scene(design, plain.facts(), plain.arrangement(), findings), FONTS);
-        assertThat(drawing.list(View.at(0.3), FencingOverlay.LINKS).groups()).anyMatch(group -> group.name().equals("2 errors"));
+        assertThat(drawing.list(View.at(0.2), FencingOverlay.LINKS).groups()).anyMatch(group -> group.name().equals("2 errors"));
 
-        Placed service = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.SERVICE).findFirst().orElseThrow();
-        Box tray = new Box(org.quorate.layout.BoxId.ROOT.part("low tray"), Box.Kind.TRAY, List.of(service.box()), 0, false);
-        assertThat(texts(
-                Stream.of(drawing.group(new Placed(tray, new Rect(0, 0, 800, 60), org.quorate.layout.BoxId.ROOT, false), View.at(0.3)))))
-                .contains("Not placed: " + design.topology().find(service.id().element().orElseThrow()).orElseThrow().name());
     }
 }

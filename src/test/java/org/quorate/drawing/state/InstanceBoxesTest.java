@@ -82,7 +82,7 @@ class InstanceBoxesTest {
     }
 
     private static List<Placed> fenceDevices(Scene scene) {
-        return scene.showing(FencingOverlay.LINKS).seen(View.at(0.38)).boxes().stream().filter(placed -> placed.kind() == Kind.FENCE_DEVICE)
+        return scene.showing(FencingOverlay.LINKS).seen(View.at(1)).boxes().stream().filter(placed -> placed.kind() == Kind.FENCE_DEVICE)
                 .toList();
     }
 
