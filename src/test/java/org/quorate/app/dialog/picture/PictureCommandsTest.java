@@ -103,7 +103,7 @@ class PictureCommandsTest {
             PictureChoice choice = new PictureChoice(false, Overlay.NONE, true);
             ComboBox<?> content = (ComboBox<?>) choice.lookup("#picture-selected");
             choice.offerAffected();
-            choice.proposeSlide();
+            ((CheckBox) choice.lookup("#picture-slide")).setSelected(true);
             contents.add(content.getValue());
             ((CheckBox) choice.lookup("#picture-slide")).setSelected(false);
             contents.add(content.getValue());
