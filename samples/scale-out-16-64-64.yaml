@@ -5,7 +5,12 @@ quorate: 4
 design:
   title: "16 cluster nodes, 64 guest nodes, 64 services"
   revision: 1
+  pacemaker: 2.1.5
+  pcs: "0.11"
   notes: The deployment size that Pacemaker's documentation describes as tested. Web servers run on any free guest node. Each database runs on the guest node that has its data.
+  outside:
+    - Install postgresql-15 on each node that can run a database.
+    - "On these nodes, stop PostgreSQL, and replace auto with manual in /etc/postgresql/15/main/start.conf."
 
 intentions:
   survive: 4
@@ -420,28 +425,29 @@ cluster:
     - {name: qnetd-1, place: office, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
   sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
   nodes:
-    - {node: node01, nodeId: 1, machine: node01, addresses: [10.0.0.11, 10.0.1.11]}
-    - {node: node02, nodeId: 2, machine: node02, addresses: [10.0.0.12, 10.0.1.12]}
-    - {node: node03, nodeId: 3, machine: node03, addresses: [10.0.0.13, 10.0.1.13]}
-    - {node: node04, nodeId: 4, machine: node04, addresses: [10.0.0.14, 10.0.1.14]}
-    - {node: node05, nodeId: 5, machine: node05, addresses: [10.0.0.15, 10.0.1.15]}
-    - {node: node06, nodeId: 6, machine: node06, addresses: [10.0.0.16, 10.0.1.16]}
-    - {node: node07, nodeId: 7, machine: node07, addresses: [10.0.0.17, 10.0.1.17]}
-    - {node: node08, nodeId: 8, machine: node08, addresses: [10.0.0.18, 10.0.1.18]}
-    - {node: node09, nodeId: 9, machine: node09, addresses: [10.0.0.19, 10.0.1.19]}
-    - {node: node10, nodeId: 10, machine: node10, addresses: [10.0.0.20, 10.0.1.20]}
-    - {node: node11, nodeId: 11, machine: node11, addresses: [10.0.0.21, 10.0.1.21]}
-    - {node: node12, nodeId: 12, machine: node12, addresses: [10.0.0.22, 10.0.1.22]}
-    - {node: node13, nodeId: 13, machine: node13, addresses: [10.0.0.23, 10.0.1.23]}
-    - {node: node14, nodeId: 14, machine: node14, addresses: [10.0.0.24, 10.0.1.24]}
-    - {node: node15, nodeId: 15, machine: node15, addresses: [10.0.0.25, 10.0.1.25]}
-    - {node: node16, nodeId: 16, machine: node16, addresses: [10.0.0.26, 10.0.1.26]}
+    - {node: node01, nodeId: 1, machine: node01, addresses: [10.0.0.11, 10.0.1.11], platform: Debian 12}
+    - {node: node02, nodeId: 2, machine: node02, addresses: [10.0.0.12, 10.0.1.12], platform: Debian 12}
+    - {node: node03, nodeId: 3, machine: node03, addresses: [10.0.0.13, 10.0.1.13], platform: Debian 12}
+    - {node: node04, nodeId: 4, machine: node04, addresses: [10.0.0.14, 10.0.1.14], platform: Debian 12}
+    - {node: node05, nodeId: 5, machine: node05, addresses: [10.0.0.15, 10.0.1.15], platform: Debian 12}
+    - {node: node06, nodeId: 6, machine: node06, addresses: [10.0.0.16, 10.0.1.16], platform: Debian 12}
+    - {node: node07, nodeId: 7, machine: node07, addresses: [10.0.0.17, 10.0.1.17], platform: Debian 12}
+    - {node: node08, nodeId: 8, machine: node08, addresses: [10.0.0.18, 10.0.1.18], platform: Debian 12}
+    - {node: node09, nodeId: 9, machine: node09, addresses: [10.0.0.19, 10.0.1.19], platform: Debian 12}
+    - {node: node10, nodeId: 10, machine: node10, addresses: [10.0.0.20, 10.0.1.20], platform: Debian 12}
+    - {node: node11, nodeId: 11, machine: node11, addresses: [10.0.0.21, 10.0.1.21], platform: Debian 12}
+    - {node: node12, nodeId: 12, machine: node12, addresses: [10.0.0.22, 10.0.1.22], platform: Debian 12}
+    - {node: node13, nodeId: 13, machine: node13, addresses: [10.0.0.23, 10.0.1.23], platform: Debian 12}
+    - {node: node14, nodeId: 14, machine: node14, addresses: [10.0.0.24, 10.0.1.24], platform: Debian 12}
+    - {node: node15, nodeId: 15, machine: node15, addresses: [10.0.0.25, 10.0.1.25], platform: Debian 12}
+    - {node: node16, nodeId: 16, machine: node16, addresses: [10.0.0.26, 10.0.1.26], platform: Debian 12}
   properties:
     stonith-enabled: "true"
     stonith-watchdog-timeout: 70s
     stonith-timeout: 160s
     migration-limit: 2
     concurrent-fencing: "true"
+    cluster-ipc-limit: 7000
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node01
@@ -2003,192 +2009,384 @@ cluster:
         - {name: monitor, interval: 10s, timeout: 20s}
     - primitive: db33
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db34
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db35
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db36
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db37
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db38
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db39
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db40
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db41
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db42
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db43
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db44
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db45
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db46
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db47
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db48
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db49
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db50
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db51
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db52
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db53
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db54
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db55
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db56
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db57
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db58
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db59
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db60
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db61
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db62
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db63
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
     - primitive: db64
       agent: ocf:heartbeat:pgsql
+      parameters:
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        pgdata: /var/lib/postgresql/15/main
+        config: /etc/postgresql/15/main/postgresql.conf
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}

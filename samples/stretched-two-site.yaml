@@ -5,7 +5,12 @@ quorate: 6
 design:
   title: A cluster across two sites
   revision: 1
+  pacemaker: 2.1.5
+  pcs: "0.11"
   notes: The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.
+  outside:
+    - "Create XFS on each partition /dev/disk/by-id/lun-web-partN, where N is the number of the web service."
+    - "On each node, install Apache, and create /etc/apache2/webN.conf for each web service, with its own address and PidFile."
 
 intentions:
   survive: 1
@@ -203,10 +208,10 @@ cluster:
     - {name: qnetd-1, place: east, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
   sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
   nodes:
-    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
-    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
-    - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13, 10.0.1.13]}
-    - {node: node4, nodeId: 4, machine: node4, addresses: [10.0.0.14, 10.0.1.14]}
+    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11], platform: Debian 12}
+    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12], platform: Debian 12}
+    - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13, 10.0.1.13], platform: Debian 12}
+    - {node: node4, nodeId: 4, machine: node4, addresses: [10.0.0.14, 10.0.1.14], platform: Debian 12}
   properties:
     stonith-enabled: "true"
     concurrent-fencing: "true"

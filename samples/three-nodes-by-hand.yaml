@@ -4,6 +4,8 @@ quorate: 4
 
 design:
   title: Three nodes in short forms
+  pacemaker: 2.1.5
+  pcs: "0.11"
   notes: Values that several objects share are specified once. See docs/design-file.md for the short forms.
 
 intentions:
@@ -66,7 +68,7 @@ cluster:
   name: shop
   sbd: {options: {SBD_WATCHDOG_TIMEOUT: 5}}
   nodes:
-    - {node: node1..node3}
+    - {node: node1..node3, platform: Debian 12}
   properties: {stonith-watchdog-timeout: 10s}
   resourceDefaults: {resource-stickiness: 100}
   resources:

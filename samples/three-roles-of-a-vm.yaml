@@ -4,6 +4,8 @@ quorate: 4
 
 design:
   title: Three roles of a VM
+  pacemaker: 2.1.5
+  pcs: "0.11"
   notes: "The VM node3 is a cluster node, mail is a managed VM, and shop is a guest node. remote1 is a remote node."
 
 goals:
@@ -60,9 +62,9 @@ topology:
 cluster:
   name: roles
   nodes:
-    - {node: node1..node2}
+    - {node: node1..node2, platform: Debian 12}
     # Role 1, cluster node: the VM runs Corosync and votes. The cluster does not start or stop it.
-    - {node: node3, machine: node3, addresses: [10.0.0.13, 10.0.1.13]}
+    - {node: node3, machine: node3, addresses: [10.0.0.13, 10.0.1.13], platform: Debian 12}
   resourceDefaults: {resource-stickiness: 100}
   resources:
     # Role 2, managed VM: the cluster starts and moves the VM, and knows nothing about its contents.

@@ -5,7 +5,15 @@ quorate: 4
 design:
   title: Two nodes and a quorum device
   revision: 1
+  pacemaker: 2.1.5
+  pcs: "0.11"
   notes: The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.
+  outside:
+    - Install postgresql-15 on each node that can run a database.
+    - "On these nodes, stop PostgreSQL, and replace auto with manual in /etc/postgresql/15/main/start.conf."
+    - Give the user and the group postgres the same IDs on both nodes.
+    - "On node1, create XFS on each partition /dev/disk/by-id/lun-data-partN, where N is the number of the database. Mount it at /srv/dbN, and give that folder the owner postgres."
+    - "As postgres, run /usr/lib/postgresql/15/bin/initdb /srv/dbN/data. In that folder, set listen_addresses in postgresql.conf, and allow the clients in pg_hba.conf. Unmount /srv/dbN."
 
 intentions:
   survive: 1
@@ -112,8 +120,8 @@ cluster:
       options: {sync_timeout: 15000, timeout: 5000, votes: 1}
   sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 20}}
   nodes:
-    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
-    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
+    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11], platform: Debian 12}
+    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12], platform: Debian 12}
   properties: {stonith-enabled: "true", stonith-watchdog-timeout: 40s, stonith-timeout: 130s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
@@ -199,7 +207,12 @@ cluster:
         - {name: monitor, interval: 10s, timeout: 20s}
     - primitive: db1
       agent: ocf:heartbeat:pgsql
-      parameters: {pgdata: /srv/db1/data, pgport: 5432}
+      parameters:
+        pgdata: /srv/db1/data
+        pgport: 5432
+        pgctl: /usr/lib/postgresql/15/bin/pg_ctl
+        psql: /usr/lib/postgresql/15/bin/psql
+        socketdir: /var/run/postgresql
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}

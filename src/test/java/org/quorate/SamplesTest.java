@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.blueprint.Distributions;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignSchema;
@@ -22,13 +23,14 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
-/// The samples are the templates' defaults. `-Dgolden.update=true` writes them anew.
+/// The samples are the templates' defaults for Debian 12. `-Dgolden.update=true` writes them anew.
 class SamplesTest {
 
     private static final Comments FOR_EDITORS =
@@ -46,7 +48,7 @@ class SamplesTest {
     @ParameterizedTest
     @MethodSource("templates")
     void aSampleIsWhatItsTemplateMakes(Template template) throws IOException {
-        String text = DesignText.print(template.create(Map.of()), FOR_EDITORS);
+        String text = DesignText.print(template.create(Map.of(), Distributions.defaults("debian-12")), FOR_EDITORS);
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(file(template).getParent());
             Files.writeString(file(template), text);
@@ -78,6 +80,15 @@ class SamplesTest {
         boolean reliesOnWatchdog = !RemoteWatchdogs.of(Facts.of(DesignFile.read(sample).design().topology())).isEmpty();
 
         assertThat(Files.readString(sample).replaceAll("\\s+", " ").contains("is only unreachable")).isEqualTo(reliesOnWatchdog);
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.quorate.template.ShippedGoalsTest#samples")
+    void aSampleStatesItsDistributionAndSkipsNoRule(Path sample) throws IOException, UnusableFileException {
+        Design design = DesignFile.read(sample).design();
+
+        assertThat(design.topology().all(ClusterNode.class)).allMatch(node -> node.platform().isPresent());
+        assertThat(new Checker(Rules.standard()).check(design).unjudged()).isEmpty();
     }
 
     @Test

@@ -71,7 +71,7 @@ final class WindowCommands {
         actions.bind(Command.PREFERENCES, () -> dialogs.choose("Preferences", new Preferences(program.settings(), program.keys()), java.util.List.of("Close")));
         actions.bind(Command.MANUAL, new ManualOpener(Manual.page(), ManualOpener.ofDesktop(), dialogs, program.foreground())::open);
         actions.bind(Command.HELP_COMMANDS, this::help);
-        actions.bind(Command.ABOUT, () -> dialogs.tell("Quorate", "A topology designer for Pacemaker clusters.\nVersion "
+        actions.bind(Command.ABOUT, () -> dialogs.tell("About Quorate", "A topology designer for Pacemaker clusters.\nVersion "
                 + java.util.Optional.ofNullable(DesignerWindow.class.getPackage().getImplementationVersion()).orElse("unreleased")));
     }
 

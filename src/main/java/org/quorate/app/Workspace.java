@@ -1,6 +1,7 @@
 package org.quorate.app;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
@@ -45,7 +46,8 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         Function<Design, Checker> checker = design -> profiles.inWindow(design, store.path());
         session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
         Derived<Meaning, CheckResult> check =
-                derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path())));
+                derived(session, tasks, seen, meaning -> isBlank(meaning.design()) ? new CheckResult(List.of(), List.of(), List.of())
+                        : sight.of(profiles.check(meaning.design(), meaning.facts(), store.path())));
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 check,
                 derived(session, tasks, seen, meaning -> DesignSteps.of(meaning.design(), meaning.facts())),
@@ -55,5 +57,10 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
 
     private static <T> Derived<Meaning, T> derived(DesignSession session, Tasks tasks, BooleanProperty seen, Function<Meaning, T> computation) {
         return new Derived<>(session, design -> session.meaning(), computation, tasks.background(), tasks.foreground(), Duration.ZERO, seen);
+    }
+
+    /// Before its first object, a design has no findings on screen.
+    private static boolean isBlank(Design design) {
+        return design.topology().elements().size() == 0;
     }
 }

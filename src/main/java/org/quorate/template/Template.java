@@ -26,7 +26,7 @@ public interface Template {
         return build(Counts.of(parameters(), values), edition, DistributionDefaults.UNSPECIFIED);
     }
 
-    /// Creates the design for a distribution. The other methods specify none, as the samples and lessons do.
+    /// Creates the design for a distribution. The other methods specify none, as the lessons do.
     default Design create(Map<String, Integer> values, DistributionDefaults defaults) {
         return defaults.applyTo(build(Counts.of(parameters(), values), Edition.CURRENT, defaults));
     }

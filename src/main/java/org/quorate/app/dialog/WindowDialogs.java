@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonBar.ButtonData;
@@ -21,13 +22,16 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
+import javafx.stage.StageStyle;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +39,13 @@ import org.quorate.app.widget.control.AltGraph;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.platform.OperatingSystem;
 
-/// Dialogs in windows over an owner.
+/// Dialogs in windows over an owner. They have the frame of a [org.quorate.app.shell.ModalSheet].
 public final class WindowDialogs implements Dialogs {
 
     private static final double WIDTH = 480;
     /// no window manager draws a thicker one
     private static final double FRAME = 64;
-    private static final double TITLE_BAR = 40;
+    private static final double MARGIN = 40;
     private static final double SCROLL_BAR = 16;
 
     private final Stage owner;
@@ -65,15 +69,12 @@ public final class WindowDialogs implements Dialogs {
     public String choose(String heading, Region content, List<String> verbs) {
         Dialog<ButtonType> dialog = new Dialog<>();
         dialog.initOwner(owner);
-        dialog.setTitle("Quorate");
-        Label title = new Label(heading);
-        title.getStyleClass().add("dialog-heading");
-        title.setWrapText(true);
-        title.setMinHeight(Region.USE_PREF_SIZE);
-        title.setMaxWidth(Math.max(WIDTH, content.prefWidth(-1)));
-        VBox body = new VBox(title, content);
+        dialog.initStyle(StageStyle.UNDECORATED);
+        dialog.setTitle(heading);
+        VBox body = new VBox(content);
         body.getStyleClass().add("dialog-body");
         DialogPane pane = dialog.getDialogPane();
+        pane.setHeader(header(heading, Math.max(WIDTH, content.prefWidth(-1))));
         pane.setContent(body);
         pane.setId("dialog");
         pane.setMinWidth(Region.USE_PREF_SIZE);
@@ -97,7 +98,32 @@ public final class WindowDialogs implements Dialogs {
         // JavaFX opens a dialog at its minimum height and then enlarges it, which a busy window manager can miss.
         body.setMinHeight(Region.USE_PREF_SIZE);
         pane.getScene().getWindow().addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> body.setMinHeight(Region.USE_COMPUTED_SIZE));
-        return dialog.showAndWait().map(ButtonType::getText).orElse(verbs.getLast());
+        Region backdrop = new Region();
+        backdrop.getStyleClass().add("sheet-backdrop");
+        backdrop.setMouseTransparent(true);
+        Optional<StackPane> layers = Optional.ofNullable(owner.getScene()).map(Scene::getRoot).filter(StackPane.class::isInstance).map(StackPane.class::cast);
+        layers.ifPresent(root -> root.getChildren().add(backdrop));
+        try {
+            return dialog.showAndWait().map(ButtonType::getText).orElse(verbs.getLast());
+        } finally {
+            layers.ifPresent(root -> root.getChildren().remove(backdrop));
+        }
+    }
+
+    /// The same header as that of a sheet. Dragging it moves the dialog.
+    private static Region header(String heading, double width) {
+        Label title = new Label(heading);
+        title.getStyleClass().add("sheet-title");
+        title.setWrapText(true);
+        title.setMinHeight(Region.USE_PREF_SIZE);
+        title.setMaxWidth(width);
+        HBox header = new HBox(title);
+        header.getStyleClass().add("sheet-header");
+        header.setOnMousePressed(grip -> header.setOnMouseDragged(drag -> {
+            header.getScene().getWindow().setX(drag.getScreenX() - grip.getSceneX());
+            header.getScene().getWindow().setY(drag.getScreenY() - grip.getSceneY());
+        }));
+        return header;
     }
 
     /// Keeps the buttons on the screen.
@@ -106,7 +132,7 @@ public final class WindowDialogs implements Dialogs {
                 .orElseGet(Screen::getPrimary);
         pane.applyCss();
         double width = content.prefWidth(-1);
-        double excess = pane.prefHeight(pane.prefWidth(-1)) + TITLE_BAR - screen.getVisualBounds().getHeight();
+        double excess = pane.prefHeight(pane.prefWidth(-1)) + MARGIN - screen.getVisualBounds().getHeight();
         if (excess > 0) {
             ScrollPane scroll = new ScrollPane();
             scroll.setFitToWidth(true);

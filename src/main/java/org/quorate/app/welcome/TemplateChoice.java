@@ -40,7 +40,7 @@ public final class TemplateChoice {
         list.setId("templates");
         list.getItems().setAll(Templates.all());
         list.setCellFactory(view -> new TemplateCell());
-        list.setPrefSize(250, 240);
+        list.setPrefSize(250, 170);
         list.setMinWidth(Region.USE_PREF_SIZE);
         VBox form = new VBox(8);
         HBox.setHgrow(form, Priority.ALWAYS);

@@ -51,7 +51,9 @@ public final class CapacityShortage {
 
     /// Names the missing data because of which a shortage can go unnoticed.
     public Optional<String> missing() {
-        return isEnforced() || facts.capacity().isKnown() ? facts.capacity().unsizedText()
+        boolean hasNothingToFit = facts.capacity().vms().findAny().isEmpty()
+                && facts.topology().all(Primitive.class).allMatch(resource -> facts.capacity().demand(resource).isEmpty());
+        return isEnforced() || hasNothingToFit || facts.capacity().isKnown() ? facts.capacity().unsizedText()
                 : Optional
                         .of("The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
     }

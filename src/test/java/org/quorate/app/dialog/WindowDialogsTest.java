@@ -66,6 +66,14 @@ class WindowDialogsTest {
     }
 
     @Test
+    void aDialogHasItsOwnTitleAndTheHeaderOfASheet() throws Exception {
+        answered(() -> dialogs.choose("Create report", "Choose the sections.", List.of("Close")), () -> {
+            assertThat(((Stage) window.lookup("#dialog").query().getScene().getWindow()).getTitle()).isEqualTo("Create report");
+            assertThat(window.labels("#dialog .sheet-header .sheet-title")).containsExactly("Create report");
+        }, KeyCode.ESCAPE);
+    }
+
+    @Test
     void enterAndEscapeCloseWhatOnlyTells() throws Exception {
         Callable<String> news = () -> dialogs.choose("It cannot be opened.", "It does not exist.", List.of("Close"));
         assertThat(answered(news, () -> {}, KeyCode.ENTER)).isEqualTo("Close");

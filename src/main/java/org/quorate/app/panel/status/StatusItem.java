@@ -23,7 +23,7 @@ final class StatusItem extends StackPane {
         button.setId(id);
         button.setMnemonicParsing(false);
         label.setId(id + "-text");
-        button.getStyleClass().addAll("flat", "status-item");
+        button.getStyleClass().add("status-item");
         label.getStyleClass().add("status-item");
         label.setVisible(false);
         button.managedProperty().bind(button.visibleProperty());

@@ -53,8 +53,9 @@ public final class StatusItems {
         selectedLine.managedProperty().bind(selectedLine.textProperty().isNotEmpty());
         Hints.on(selectedLine, selectedLine::getText);
         Runnable show = () -> {
-            boolean isInNoFile = session.saved().isEmpty() && !session.design().equals(Design.EMPTY);
-            saved.setText(session.isUnsaved() || isInNoFile ? "Not saved" : "Saved");
+            boolean isInNoFile = session.saved().isEmpty();
+            boolean isUntouched = isInNoFile && !session.isUnsaved() && session.design().equals(Design.EMPTY);
+            saved.setText(isUntouched ? "" : session.isUnsaved() || isInNoFile ? "Not saved" : "Saved");
             selectedLine.setText(link.get().map(caption -> "Selected: " + caption).orElse(""));
         };
         selection.listen(show);

@@ -24,7 +24,7 @@ final class StepButton extends Button {
         title.setGraphic(state.mark().icon());
         title.setMinWidth(USE_PREF_SIZE);
         setId(step.id());
-        getStyleClass().addAll("flat", "status-item", "status-step");
+        getStyleClass().addAll("status-item", "status-step");
         setMnemonicParsing(false);
         setAlignment(Pos.CENTER_LEFT);
         setGraphic(title);
