@@ -42,8 +42,6 @@ import org.quorate.model.Topology;
 class FoldedCablingLawTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
-    /// In these designs one line finds no free track, and touches another.
-    private static final Set<Long> BLOCKED = Set.of(31L);
     private static final String OPEN = "open";
 
     static LongStream seeds() {
@@ -58,12 +56,7 @@ class FoldedCablingLawTest {
     @MethodSource("seeds")
     void randomDesignsAreRightAndComplete(long seed) throws Exception {
         Scene scene = Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
-        Reading reading = new Reading(scene, seed % 4 < 2 ? 0.01 : 0.35);
-        if (BLOCKED.contains(seed)) {
-            assertThat(reading.reader.ambiguities()).isNotEmpty();
-        } else {
-            reading.isRight().isComplete();
-        }
+        new Reading(scene, seed % 4 < 2 ? 0.01 : 0.35).isRight().isComplete();
     }
 
     @ParameterizedTest

@@ -28,9 +28,11 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// Turns routed cables, trunks, uplinks and site links into the links of a drawing.
 public final class CableLinks {
+    private static final int MOST_NAMED = 4;
 
     private static final Statement NO_STATEMENT = new Statement.Consequence(Optional.empty());
 
@@ -138,13 +140,20 @@ public final class CableLinks {
                 .orElse(atBox);
     }
 
+    /// Names the cards of a bundle if they are few, and otherwise their place.
+    private String owners(CableLine bundle) {
+        List<String> cards = bundle.lead().cables().stream().map(cable -> name(Optional.of(cable.from().element()))).distinct().toList();
+        return cards.size() > MOST_NAMED && bundle.from().element().isPresent() ? name(bundle.from().element())
+                : Names.first(cards, MOST_NAMED);
+    }
+
     private Link ofPort(CableLine line, Set<BoxId> ends, boolean isRing) {
         List<Cable> cables = line.lead().cables();
         Cable first = cables.getFirst();
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
         boolean isBundle = line.lead().isBundle(line.from());
         String source = isBundle
-                ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
+                ? Count.of(cables.size(), "cable") + " of " + owners(line)
                 : name(first.from()) + first.from().suffix()
                         + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
         String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));

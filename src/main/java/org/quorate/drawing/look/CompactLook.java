@@ -76,7 +76,11 @@ public final class CompactLook implements Look {
                 label(placed, seen, pen);
                 return;
             }
-            case FENCE_STRIP -> middle = pen.height() - heading.height() / 2;
+            case FENCE_STRIP -> {
+                // Lines to devices that are only counted end behind the heading.
+                pen.fill(0, pen.height() - heading.height(), heading.width(), heading.height(), Token.CANVAS);
+                middle = pen.height() - heading.height() / 2;
+            }
             case ROOT, TRAY, NOTE -> {
             }
         }

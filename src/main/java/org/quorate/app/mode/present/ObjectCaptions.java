@@ -33,7 +33,7 @@ record ObjectCaptions(Facts facts, Placement placement) {
         if (resource.isPresent()) {
             String role = Sentence.capitalised(MachineRole.OPAQUE.term()) + where(resource.get());
             return new Caption(
-                    "%s · %s: has no vote and is no node. The cluster does not see its services.".formatted(element.name(), role),
+                    "%s · %s: is not a node, so it has no vote. The cluster does not see its services.".formatted(element.name(), role),
                     "The cluster starts, stops and moves the VM as resource %s. Fencing: only with its host."
                             .formatted(resource.get().name()));
         }

@@ -136,7 +136,7 @@ class PresentationTest {
         press(KeyCode.RIGHT);
         assertThat(caption()).contains("Guest node on", "has no vote", "by stopping its VM");
         press(KeyCode.RIGHT);
-        assertThat(caption()).contains("has no vote and is no node", "vm-mail");
+        assertThat(caption()).contains("is not a node, so it has no vote", "vm-mail");
 
         window.fire("#present-samples");
         window.clickOn("16 cluster nodes, 64 guest nodes, 64 services");

@@ -118,6 +118,8 @@ class StatusItemsTest {
 
         assertThat(window.lookup("#status-goals").query().getAccessibleText()).isEqualTo("Goals, no verdict: none stated");
         assertThat(window.lookup(".status-step .ok-icon").queryAll()).isEmpty();
+        assertThat(window.lookup("#status-problems").query().getAccessibleText()).isEqualTo("Findings, no verdict: none");
+        assertThat(window.labels(".status-bar .label")).doesNotContain("Saved");
     }
 
     @Test
