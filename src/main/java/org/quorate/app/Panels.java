@@ -8,6 +8,7 @@ import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.panel.fencing.CoverageCard;
 import org.quorate.app.panel.fencing.FencingPanel;
 import org.quorate.app.panel.history.HistoryPanel;
 import org.quorate.app.panel.inspector.InspectorPanel;
@@ -68,7 +69,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy(),
                                 requests.goalData())),
-                new FencingPanel(work.fencing(), requests.go(), setUpFencing),
+                new FencingPanel(work.fencing(), new CoverageCard(work.session(), work.tasks()), requests.go(), setUpFencing),
                 new QuorumPanel(work.session(), work.tasks(), requests.go()),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),

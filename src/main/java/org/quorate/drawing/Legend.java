@@ -181,8 +181,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
     public static Legend fencing() {
         return new Legend("Fencing", "fence devices, their targets and status", List.of(
                 chip(Verdict.Kind.WORKS, "works while the fence device is up"),
-                chip(Verdict.Kind.CONDITIONAL, "depends on another component"),
-                chip(Verdict.Kind.UNKNOWN, "unknown: design data is missing"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
+                chip(Verdict.Kind.CONDITIONAL, "only if a condition holds, or unknown"), chip(Verdict.Kind.IMPOSSIBLE, "cannot fence"),
                 line(LinkKind.FENCING, false, "line to the fence devices of a level"),
                 line(LinkKind.FENCING, true, "not selected; drawn if space allows"),
                 entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest nodes are fenced via their host")));

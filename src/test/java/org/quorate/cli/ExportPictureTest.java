@@ -16,8 +16,8 @@ class ExportPictureTest {
 
     @Test
     void aLegendIsThereWhenItIsAskedFor() {
-        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing").out()).doesNotContain("cannot work");
-        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing", "--legend").out()).contains("cannot work");
+        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing").out()).doesNotContain("only if a condition holds");
+        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing", "--legend").out()).contains("only if a condition holds");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 
 /// Predicts which level fences each node in four failures. The what-if engine decides.
 ///
@@ -57,10 +58,22 @@ public record Coverage(Map<Node, List<Cell>> cells) {
     /// @param millis  the typical time from the start of fencing; empty if the node is not fenced
     /// @param reasons sentences
     /// @param unitIsDown whether an attempt fails because a BMC or PDU is down
-    public record Cell(Status status, Optional<Integer> level, Optional<Long> millis, List<String> reasons, boolean unitIsDown) {
+    /// @param verdict of the level that fences the node, as in the fencing matrix
+    public record Cell(Status status, Optional<Integer> level, Optional<Long> millis, List<String> reasons, boolean unitIsDown,
+            Verdict verdict) {
 
         static Cell of(Status status, String reason) {
-            return new Cell(status, Optional.empty(), Optional.empty(), List.of(reason), false);
+            return new Cell(status, Optional.empty(), Optional.empty(), List.of(reason), false, Verdict.WORKS);
+        }
+
+        /// The verdict that decides the mark of the cell.
+        public Verdict.Kind kind() {
+            return switch (status) {
+                case FENCED -> verdict.kind();
+                case LEVEL_SKIPPED -> Verdict.Kind.CONDITIONAL;
+                case NOT_FENCED -> Verdict.Kind.IMPOSSIBLE;
+                case UNKNOWN, NOT_APPLICABLE -> Verdict.Kind.UNKNOWN;
+            };
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
@@ -16,6 +18,7 @@ import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.sweep.FencingCase;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.FencingPrediction;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -90,14 +93,25 @@ final class CoverageCheck {
                 .anyMatch(attempt -> attempt.reason() instanceof FenceFailure.Now now
                         && (now.kind() == FenceFailure.Kind.CONTROLLER_DEAD || now.kind() == FenceFailure.Kind.PDU_DEAD));
         if (!fencing.possible()) {
-            return new Cell(Status.NOT_FENCED, Optional.empty(), Optional.empty(), reasons, unitIsDown);
+            return new Cell(Status.NOT_FENCED, Optional.empty(), Optional.empty(), reasons, unitIsDown, Verdict.WORKS);
         }
         if (fencing.devices().isEmpty() && !facts.fencing().isKnown()) {
             return Cell.of(Status.UNKNOWN, "The fence devices of the cluster are unknown.");
         }
+        Verdict verdict = verdict(node, fencing);
+        List<String> explained = verdict.kind() == Verdict.Kind.WORKS ? reasons
+                : Stream.concat(reasons.stream(), Stream.of("Verdict of this level: " + verdict.text() + ".")).toList();
         return doubt(node, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
                 .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, level,
-                        Optional.of(target.steps().getLast().typical()), reasons, unitIsDown));
+                        Optional.of(target.steps().getLast().typical()), explained, unitIsDown, verdict));
+    }
+
+    /// The engine assumes that a level's conditions hold, so the matrix must supply them. Without a device, the watchdog has fenced.
+    private Verdict verdict(Node node, FencingOutcome fencing) {
+        List<String> devices = fencing.devices().isEmpty() ? List.of(Fencing.WATCHDOG) : fencing.devices();
+        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node.name()))
+                .flatMap(row -> NodeFencing.rowOf(facts, row).ways().stream()).filter(way -> way.devices().equals(devices))
+                .map(FencingMatrix.Way::verdict).findFirst().orElse(Verdict.WORKS);
     }
 
     /// The number of the level in the setup. The node may have no fencing topology, or keep other indexes.

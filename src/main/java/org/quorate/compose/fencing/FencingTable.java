@@ -122,7 +122,11 @@ public final class FencingTable implements Table<FencingTable> {
     private Cell result(Coverage.Cell cell) {
         String level = cell.level().map(index -> "Level " + index).orElse(setup.levels().size() == 1 ? "Level 1" : "Fenced");
         return switch (cell.status()) {
-            case FENCED -> Cell.readOnly(level, State.GOOD);
+            case FENCED -> Cell.readOnly(level, switch (cell.kind()) {
+                case WORKS -> State.GOOD;
+                case CONDITIONAL, UNKNOWN -> State.OPEN;
+                case IMPOSSIBLE -> State.ERROR;
+            });
             case LEVEL_SKIPPED -> Cell.readOnly(level, State.WARNING);
             case NOT_FENCED -> Cell.readOnly("Not fenced", State.ERROR);
             case UNKNOWN -> Cell.readOnly("Unknown", State.UNKNOWN);

@@ -41,7 +41,7 @@ final class FencingCell {
         String levels = Count.of(Math.max(1, fencing.levels(node.name()).size()), "level");
         return switch (coverage.isDegraded() ? Verdict.Kind.CONDITIONAL : coverage.verdict().kind()) {
             case WORKS -> Cell.readOnly(levels, State.GOOD);
-            case CONDITIONAL -> Cell.readOnly(levels, State.WARNING);
+            case CONDITIONAL -> Cell.readOnly(levels, State.OPEN);
             case UNKNOWN -> Cell.readOnly(coverage.unconfirmed().isEmpty() ? levels : "Unknown", State.UNKNOWN);
             case IMPOSSIBLE -> Cell.readOnly("Not fenced", State.ERROR);
         };

@@ -102,6 +102,8 @@ public interface Table<T extends Table<T>> {
         INACTIVE,
         MISSING,
         GOOD,
+        /// A result that holds only on a condition, or for which data is missing.
+        OPEN,
         WARNING,
         ERROR,
         UNKNOWN

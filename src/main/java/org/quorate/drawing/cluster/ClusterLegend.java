@@ -89,6 +89,7 @@ final class ClusterLegend {
         List<Shield> shields = diagram.boxes().map(diagram::shield).toList();
         shields.stream().map(Shield::state).filter(state -> state != Shield.State.WORKS).distinct().sorted()
                 .forEach(state -> rows.entry(state == Shield.State.NONE ? state.label : "Fencing: " + state.label, state.icon, state.ink));
+        mark(shields, Shield.Mark.OPEN, "Level is conditional or unknown");
         mark(shields, Shield.Mark.BROKEN, "Level cannot fence");
         mark(shields, Shield.Mark.FAILED, "Level failed");
         mark(shields, Shield.Mark.TRYING, "Level being tried");

@@ -7,6 +7,7 @@ import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
+import org.quorate.drawing.state.LevelMark;
 import org.quorate.drawing.state.Shield;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeActivity;
@@ -16,6 +17,7 @@ import org.quorate.model.Diagram.Point;
 final class NodeSigns {
 
     static final double CHIP = 16;
+    private static final double MARK = 10;
     private static final int HATCH = 9;
 
     private NodeSigns() {
@@ -82,10 +84,19 @@ final class NodeSigns {
         sketch.text(chip.centerX() - Sketch.width(text, Sketch.SMALL) / 2, top + 12, text, Sketch.SMALL, ink, chip.right());
     }
 
+    /// The icon lies on the chip's upper right corner, so that the chip keeps its width.
+    private static void marked(Sketch sketch, double left, double top, String text, LevelMark mark) {
+        chip(sketch, left, top, text, mark.ground, mark.ink, mark.ink);
+        Rect corner = new Rect(left + width(text) - MARK + 5, top - 5, MARK, MARK);
+        sketch.card(corner, MARK / 2, Token.HOST, Token.HOST, 0);
+        sketch.icon(corner.x(), corner.y(), MARK, mark.icon, mark.ink);
+    }
+
     static void level(Sketch sketch, double left, double top, String text, Shield.Mark mark) {
         switch (mark) {
             case PLAIN -> chip(sketch, left, top, text, Token.RACK, Token.RACK, Token.FENCE);
-            case BROKEN -> chip(sketch, left, top, text, Token.WARNING_SOFT, Token.WARNING, Token.WARNING);
+            case OPEN -> marked(sketch, left, top, text, LevelMark.OPEN);
+            case BROKEN -> marked(sketch, left, top, text, LevelMark.BROKEN);
             case TRYING -> chip(sketch, left, top, text, Token.ACCENT, Token.ACCENT, Token.ACCENT_INK);
             case SUCCEEDED -> chip(sketch, left, top, text, Token.OK, Token.OK, Token.HOST);
             case FAILED -> {

@@ -8,12 +8,12 @@ import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Group;
-import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.LevelMark;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -86,10 +86,9 @@ public final class Chips {
         Rect place = place(machine, index, ways.size());
         Pen pen = new Pen(view, measure, place);
         Verdict.Kind kind = ways.get(index).verdict().kind();
-        Token ink = ink(kind);
         if (pen.width() < 14) {
             pen.fill(0, 0, pen.width(), pen.height(), Token.HOST);
-            pen.icon(0, 0, pen.height(), icon(kind), ink);
+            pen.icon(0, 0, pen.height(), LevelMark.of(kind).icon, LevelMark.of(kind).ink);
         } else {
             sign(kind, Integer.toString(index + 1), new Rect(0, 0, pen.width(), pen.height()), pen);
         }
@@ -100,36 +99,11 @@ public final class Chips {
 
     /// A chip with a number in a part of a pen's box.
     public static void sign(Verdict.Kind kind, String number, Rect room, Pen pen) {
-        Token ink = ink(kind);
+        LevelMark mark = LevelMark.of(kind);
         double sign = 10;
         double size = 10;
-        pen.pill(room.x(), room.y(), room.width(), room.height(), 4, ground(kind));
-        pen.icon(room.x() + 2, room.centerY() - sign / 2, sign, icon(kind), ink);
-        pen.textMiddle(room.right() - 5.5, room.centerY() + pen.view().text(size) * 0.36, number, Font.text(size, Weight.BOLD), ink);
-    }
-
-    private static Token ink(Verdict.Kind kind) {
-        return switch (kind) {
-            case WORKS -> Token.OK;
-            case CONDITIONAL, UNKNOWN -> Token.WARNING;
-            case IMPOSSIBLE -> Token.ERROR;
-        };
-    }
-
-    private static Token ground(Verdict.Kind kind) {
-        return switch (kind) {
-            case WORKS -> Token.OK_SOFT;
-            case CONDITIONAL, UNKNOWN -> Token.WARNING_SOFT;
-            case IMPOSSIBLE -> Token.ERROR_SOFT;
-        };
-    }
-
-    private static Icon icon(Verdict.Kind kind) {
-        return switch (kind) {
-            case WORKS -> Icon.OK;
-            case CONDITIONAL -> Icon.WARNING;
-            case UNKNOWN -> Icon.UNKNOWN;
-            case IMPOSSIBLE -> Icon.ERROR;
-        };
+        pen.pill(room.x(), room.y(), room.width(), room.height(), 4, mark.ground);
+        pen.icon(room.x() + 2, room.centerY() - sign / 2, sign, mark.icon, mark.ink);
+        pen.textMiddle(room.right() - 5.5, room.centerY() + pen.view().text(size) * 0.36, number, Font.text(size, Weight.BOLD), mark.ink);
     }
 }

@@ -18,6 +18,7 @@ import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.LevelMark;
 import org.quorate.drawing.state.Shield;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -135,15 +136,16 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         }
     }
 
-    /// A level that cannot work has a cross in place of its number.
+    /// A level that is not known to work has its mark in place of its number.
     private void levels(double left, double middle, double baseline, Pen pen) {
         List<Shield.Level> levels = shield.levels();
         for (int i = 0; i < Math.min(levels.size(), MOST_LEVELS); i++) {
             double x = left + i * LEVEL;
+            LevelMark mark = LevelMark.of(levels.get(i).way().verdict().kind());
             if (i == MOST_LEVELS - 1 && levels.size() > MOST_LEVELS) {
                 pen.textMiddle(x + LEVEL / 2 + 1, baseline, "+", FONT, Token.MUTED);
-            } else if (levels.get(i).mark() == Shield.Mark.BROKEN) {
-                pen.icon(x + 1, middle - LEVEL / 2, LEVEL, Icon.FAILED, Token.ERROR);
+            } else if (mark != LevelMark.WORKS) {
+                pen.icon(x + 1, middle - LEVEL / 2, LEVEL, mark.icon, mark.ink);
             } else {
                 String number = levels.get(i).way().level().map(FencingLevel::index).filter(index -> index.length() == 1)
                         .orElse(Integer.toString(i + 1));

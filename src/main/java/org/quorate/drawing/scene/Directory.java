@@ -29,6 +29,7 @@ import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.text.Count;
 
 /// Quick answers to what the looks ask of a topology again and again.
@@ -70,7 +71,8 @@ public final class Directory {
 
     /// How a cluster node or remote node is fenced.
     public FencingMatrix.ByDevice fencing(Node node) {
-        return fencing.computeIfAbsent(node.name(), _ -> FencingMatrix.rowOf(node, facts.fencing(), facts.fencePaths()));
+        return fencing.computeIfAbsent(node.name(),
+                _ -> NodeFencing.rowOf(facts, FencingMatrix.rowOf(node, facts.fencing(), facts.fencePaths())));
     }
 
     public NetworkColours colours() {

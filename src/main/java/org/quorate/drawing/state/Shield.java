@@ -33,7 +33,15 @@ public record Shield(State state, List<Level> levels, String reason) {
     }
 
     public enum Mark {
-        PLAIN, BROKEN, FAILED, TRYING, SUCCEEDED
+        PLAIN, OPEN, BROKEN, FAILED, TRYING, SUCCEEDED;
+
+        private static Mark of(Verdict verdict) {
+            return switch (LevelMark.of(verdict.kind())) {
+                case WORKS -> PLAIN;
+                case OPEN -> OPEN;
+                case BROKEN -> BROKEN;
+            };
+        }
     }
 
     /// A fencing level, or a device that is in none.
@@ -57,9 +65,9 @@ public record Shield(State state, List<Level> levels, String reason) {
         if (!(row instanceof FencingMatrix.ByDevice node)) {
             return new Shield(state(verdict.kind()), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
         }
-        List<Level> levels = node.ways().stream().filter(_ -> node.enabled())
-                .map(way -> new Level(way, way.verdict().isPossible() ? Mark.PLAIN : Mark.BROKEN)).toList();
         NodeFenceability answer = NodeFenceability.of(facts, node);
+        List<Level> levels =
+                answer.row().ways().stream().filter(_ -> node.enabled()).map(way -> new Level(way, Mark.of(way.verdict()))).toList();
         return new Shield(answer.row().isDegraded() ? State.LIMITED : state(answer.kind()), levels, answer.text());
     }
 

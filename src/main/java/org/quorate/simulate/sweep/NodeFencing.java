@@ -31,10 +31,10 @@ public record NodeFencing(FencingMatrix matrix) {
     }
 
     /// Returns one row, for drawing. Only a node whose every method depends on another running object is simulated.
-    static ByDevice rowOf(Facts facts, ByDevice row) {
+    public static ByDevice rowOf(Facts facts, ByDevice row) {
         boolean isAtRisk = row.verdict().isPossible()
                 && row.possible().stream().allMatch(way -> ON_RUNNING_OBJECT.stream().anyMatch(way.verdict()::has));
-        return isAtRisk ? afterOwnFailure(facts, row) : row;
+        return isAtRisk ? afterOwnFailure(facts.withoutStatus(), row) : row;
     }
 
     private static FencingMatrix simulate(Facts facts) {

@@ -69,7 +69,12 @@ record ObjectCaptions(Facts facts, Placement placement) {
         List<String> levels = new ArrayList<>();
         for (Shield.Level level : shield.levels()) {
             String number = level.way().level().map(each -> "Level " + each.index() + ": ").orElse("");
-            levels.add(number + String.join(", ", level.devices()) + (level.mark() == Shield.Mark.BROKEN ? " (cannot work)" : ""));
+            String doubt = switch (level.way().verdict().kind()) {
+                case WORKS -> "";
+                case CONDITIONAL -> " (conditional)";
+                case UNKNOWN, IMPOSSIBLE -> " (" + level.way().verdict().kind().label() + ")";
+            };
+            levels.add(number + String.join(", ", level.devices()) + doubt);
         }
         return (shield.state() == Shield.State.LIMITED ? "Fencing (limited): " : "Fencing: ") + String.join("; ", levels) + ".";
     }

@@ -41,10 +41,11 @@ import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
 
 /// The fencing matrix: a row for each cluster node and remote node, a column for each try, at last how it comes out;
-/// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try explains it.
+/// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try or a result explains it.
 public final class FencingPanel implements Panel {
 
     private final Consumer<ElementId> go;
+    private final CoverageCard coverage;
     private final GridPane table = new GridPane(8, 5);
     private final VBox foot = new VBox();
     private final Label empty = new Label("No cluster or remote nodes yet.");
@@ -52,7 +53,8 @@ public final class FencingPanel implements Panel {
 
     /// @param go selects an element and brings it into view
     /// @param setUp opens the "Set up fencing" dialog
-    public FencingPanel(Derived<?, Fenceability> fencing, Consumer<ElementId> go, Runnable setUp) {
+    public FencingPanel(Derived<?, Fenceability> fencing, CoverageCard coverage, Consumer<ElementId> go, Runnable setUp) {
+        this.coverage = coverage;
         Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
         edit.setId("matrix-set-up");
         edit.getStyleClass().add("small");
@@ -147,6 +149,10 @@ public final class FencingPanel implements Panel {
             table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
         Label verdict = result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed"));
+        if (result.isPresent()) {
+            Tooltip.install(verdict, new Tooltip("Click to see which level fences " + row.node().name() + " in each failure"));
+            explainBy(verdict, () -> coverage.show(verdict, row.node()));
+        }
         table.add(verdict, tries + 1, at);
     }
 
@@ -195,19 +201,22 @@ public final class FencingPanel implements Panel {
             cell.getChildren().add(condition(way.verdict().text()));
         }
         Tooltip.install(cell, new Tooltip(devices + ": " + way.verdict().text()));
-        cell.setAccessibleRole(AccessibleRole.BUTTON);
         cell.setAccessibleText("%s, %s: %s".formatted(node.name(), devices, way.verdict().text()));
+        explainBy(cell, () -> Explanation.show(cell, node, way));
+        cell.getStyleClass().addAll("matrix-cell", Mark.of(way.verdict().kind()).style());
+        return cell;
+    }
+
+    private static void explainBy(Region cell, Runnable explain) {
+        cell.setAccessibleRole(AccessibleRole.BUTTON);
         cell.setFocusTraversable(true);
-        cell.setOnMouseClicked(_ -> Explanation.show(cell, node, way));
+        cell.setOnMouseClicked(_ -> explain.run());
         cell.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
-                Explanation.show(cell, node, way);
+                explain.run();
                 event.consume();
             }
         });
-        Verdict.Kind kind = way.verdict().kind();
-        cell.getStyleClass().addAll("matrix-cell", kind == Verdict.Kind.UNKNOWN ? "unknown" : Mark.of(kind).style());
-        return cell;
     }
 
     /// Where the reason has no room, the sign stands alone. The result and a click tell the rest.

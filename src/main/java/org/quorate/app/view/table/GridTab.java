@@ -165,11 +165,6 @@ public final class GridTab implements TableTab {
         mark();
     }
 
-    @Override
-    public boolean isBusy() {
-        return part.source().isBusy();
-    }
-
     boolean isShown() {
         return shown;
     }
@@ -242,7 +237,7 @@ public final class GridTab implements TableTab {
 
     private void update() {
         if (shown) {
-            sheet().watch();
+            sheet().update();
             segments.forEach((each, segment) -> {
                 DesignTable table = each.equals(part) ? visible().whole()
                         : each.source().read(context.session().design(), context.session().facts());

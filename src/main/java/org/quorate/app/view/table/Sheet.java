@@ -78,16 +78,8 @@ final class Sheet extends VBox {
         }
     }
 
-    /// Continues the background work of the source, which stops while the sheet is not shown.
-    void watch() {
-        source.watch(this::reload, () -> getScene() != null);
-    }
-
     private void reload() {
         show(table.showing(read()));
-        if (getScene() != null) {
-            watch();
-        }
     }
 
     void choose(TableOptions options) {
@@ -157,7 +149,6 @@ final class Sheet extends VBox {
             boolean committed = false;
             if (!edit.changed().isEmpty()) {
                 Design after = edit.table().design();
-                source.edited(edit.table());
                 committed = !after.equals(context.session().design()) && context.session().commit(Edit.of(report.label(), _ -> after));
                 if (!committed) {
                     reload();

@@ -25,8 +25,6 @@ public final class TableTabs {
                 single("resources", "Resources", context, (design, _) -> new ResourceTable(design)).withButton(Command.FILL_DOWN)
                         .withExport(),
                 single("constraints", "Constraints", context, new Constraints()).withExport(),
-                single("fencing", "Fencing", context, new FencingSource(context.tasks())).withButton(Command.FILL_DOWN)
-                        .withButton(Command.FENCE_ALL).withExport(),
                 new CapacityTab(context));
     }
 

@@ -3,6 +3,7 @@ package org.quorate.app.widget.finding;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.analysis.Verdict;
 import org.quorate.app.widget.control.Icons;
+import org.quorate.drawing.state.LevelMark;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.Fenceability;
 
@@ -28,10 +29,10 @@ public enum Mark {
     }
 
     public static Mark of(Verdict.Kind kind) {
-        return switch (kind) {
+        return switch (LevelMark.of(kind)) {
             case WORKS -> DONE;
-            case CONDITIONAL, UNKNOWN -> OPEN;
-            case IMPOSSIBLE -> FAILED;
+            case OPEN -> OPEN;
+            case BROKEN -> FAILED;
         };
     }
 
@@ -41,6 +42,11 @@ public enum Mark {
 
     public FontIcon icon() {
         return Icons.of(code, style + "-icon");
+    }
+
+    /// Returns the name in the icon font.
+    public String code() {
+        return code;
     }
 
     public String style() {

@@ -16,6 +16,7 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
@@ -127,12 +128,13 @@ final class GridCell extends Region {
         return new Icon(kind.icon(), kind.style());
     }
 
-    /// In a sheet, colour alone would not tell a state from a selection.
+    /// In a sheet, colour alone would not tell a state from a selection. In any grid, it would not tell an open result from a warning.
     private Optional<Icon> stateIcon(Table.State state) {
-        return grid.look() == GridLook.FITTED ? Optional.empty() : switch (state) {
+        return grid.look() == GridLook.FITTED && state != Table.State.OPEN ? Optional.empty() : switch (state) {
             case ERROR -> Optional.of(new Icon("mdi2a-alert-octagon", "error-icon"));
             case WARNING -> Optional.of(new Icon("mdi2a-alert", "warning-icon"));
-            case GOOD -> Optional.of(new Icon("mdi2c-check-circle-outline", "ok-icon"));
+            case OPEN -> Optional.of(new Icon(Mark.OPEN.code(), "warning-icon"));
+            case GOOD -> Optional.of(new Icon(Mark.DONE.code(), "ok-icon"));
             case PLAIN, INACTIVE, MISSING, UNKNOWN -> Optional.empty();
         };
     }

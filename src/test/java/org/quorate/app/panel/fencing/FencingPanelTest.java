@@ -86,4 +86,21 @@ class FencingPanelTest {
         window.commit(Edit.rename(ElementId.of("remote1"), "far"));
         Frames.until(() -> window.lookup(".explanation").queryAll().isEmpty());
     }
+
+    @Test
+    void aResultNamesTheLevelForEachFailureWithTheMarkOfThatLevel(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.openPanel("fencing");
+        window.settle();
+        Node result = window.lookup(".matrix-verdict").nth(3).query();
+        Frames.after(result::requestFocus);
+        window.type(KeyCode.ENTER);
+        Frames.until(() -> window.lookup("#coverage-card").tryQuery().isPresent());
+        assertThat(window.labels("#coverage-card .label")).contains("If remote1 hangs: level 1", "If remote1 and its BMC fail: level 2",
+                "If the rack of remote1 loses power: level 3");
+        assertThat(window.lookup("#coverage-card .ok-icon").queryAll()).hasSize(2);
+        assertThat(window.lookup("#coverage-card .warning-icon").queryAll()).hasSize(2);
+        window.type(KeyCode.ESCAPE);
+        Frames.until(() -> window.lookup(".explanation").queryAll().isEmpty());
+    }
 }

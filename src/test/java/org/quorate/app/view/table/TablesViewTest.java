@@ -196,14 +196,14 @@ class TablesViewTest {
     }
 
     @Test
-    void theFencingTabWritesAtOnceAndWhatIfMakesItReadOnly(TestWindow window) throws TimeoutException {
-        window.fire("#table-tab-fencing");
-        EditableGrid<DesignTable> grid = grid(window, "fencing");
-        go(grid, at(grid, "node1", "BMC0"));
+    void aBmcAddressIsWrittenAtOnceAndWhatIfMakesItReadOnly(TestWindow window) throws TimeoutException {
+        assertThat(window.lookup("#table-tab-fencing").tryQuery()).as("fencing has one matrix").isEmpty();
+        EditableGrid<DesignTable> grid = grid(window, "hosts");
+        go(grid, at(grid, "node1", "bmc-address"));
         window.write("10.0.9.99", 0).push(KeyCode.TAB);
         window.settle();
         assertThat(primitive(window, "fence-node1").parameter("ip")).contains("10.0.9.99");
-        assertThat(grid.table().cell(at(grid, "node1", "HANG")).state()).isEqualTo(Table.State.GOOD);
+        assertThat(grid.table().cell(at(grid, "node1", "fencing")).state()).isEqualTo(Table.State.GOOD);
         assertThat(window.selection().ids()).containsExactly(window.design().topology().named(Host.class, "node1").orElseThrow().id());
 
         window.push(KeyCode.SHIFT, KeyCode.F9);
@@ -213,7 +213,7 @@ class TablesViewTest {
         assertThat(List.of("node1", "node2", "remote1")).extracting(node -> grid.table().cell(at(grid, node, "step-state")).state())
                 .containsExactly(Table.State.ERROR, Table.State.GOOD, Table.State.GOOD);
         Design before = window.design();
-        go(grid, at(grid, "node2", "BMC0"));
+        go(grid, at(grid, "node2", "bmc-address"));
         window.interact(() -> Copied.text("10.0.9.98"));
         window.push(KeyCode.SHORTCUT, KeyCode.V);
         assertThat(window.design()).isSameAs(before);
