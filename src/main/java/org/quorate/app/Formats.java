@@ -2,7 +2,6 @@ package org.quorate.app;
 
 import static org.quorate.app.panel.preview.Format.Extent.DESIGN;
 import static org.quorate.app.panel.preview.Format.Extent.DESIGN_OR_SELECTION;
-import static org.quorate.app.panel.preview.Format.Extent.SELECTION;
 
 import java.util.List;
 import org.quorate.app.files.DesignStore;
@@ -26,13 +25,13 @@ final class Formats {
     static List<Format> all(DesignStore store) {
         Exporter pcs = exporter("pcs");
         Exporter cib = exporter("cib");
-        List<Style> scripts = List.of(Style.CHANGES_SINCE_IMPORT, Style.GUARDED, Style.GUARDED_FROM_CIB, Style.CHANGES);
+        List<Style> scripts = List.of(Style.PLAIN, Style.GUARDED, Style.GUARDED_FROM_CIB);
+        List<Style> changes = List.of(Style.CHANGES_SINCE_IMPORT, Style.CHANGES);
         return List.of(
-                new Format("commands", "Commands to read", pcs, PCS, List.of(Style.PLAIN), ".sh", Highlight.SHELL, DESIGN_OR_SELECTION),
-                new Format("script", "Script for a running cluster", pcs, PCS, scripts, ".sh", Highlight.SHELL, DESIGN),
+                new Format("commands", "pcs script", pcs, PCS, scripts, ".sh", Highlight.SHELL, DESIGN_OR_SELECTION),
+                new Format("changes", "Change script", pcs, PCS, changes, ".sh", Highlight.SHELL, DESIGN),
                 whole("deployment", "Deployment folder", new DeploymentExporter(store::text), "", Highlight.SHELL),
-                new Format("cib", "CIB", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, DESIGN),
-                new Format("fragment", "CIB fragment of the selection", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, SELECTION),
+                new Format("cib", "CIB", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, DESIGN_OR_SELECTION),
                 whole("corosync", "corosync.conf", exporter("corosync"), ".conf", Highlight.COROSYNC),
                 new Format("crmsh", "crmsh", exporter("crmsh"), PACEMAKER, List.of(), ".crm", Highlight.SHELL, DESIGN_OR_SELECTION),
                 new Format("ansible", "Ansible", exporter("ansible"), PCS, List.of(), ".yml", Highlight.YAML, DESIGN),

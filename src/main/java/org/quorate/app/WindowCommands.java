@@ -3,13 +3,9 @@ package org.quorate.app;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
-import javafx.scene.layout.GridPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
-import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -68,11 +64,15 @@ final class WindowCommands {
         });
         actions.bind(Command.QUIT, () -> java.util.List.copyOf(Window.getWindows()).stream().filter(Stage.class::isInstance).forEach(WindowCommands::close));
         actions.bind(Command.FULL_SCREEN, Handler.toggle(stage::isFullScreen, () -> stage.setFullScreen(!stage.isFullScreen())));
-        actions.bind(Command.PREFERENCES, () -> dialogs.choose("Preferences", new Preferences(program.settings(), program.keys()), java.util.List.of("Close")));
+        actions.bind(Command.PREFERENCES, () -> show(new Preferences(program.settings(), program.keys())));
         actions.bind(Command.MANUAL, new ManualOpener(Manual.page(), ManualOpener.ofDesktop(), dialogs, program.foreground())::open);
-        actions.bind(Command.HELP_COMMANDS, this::help);
+        actions.bind(Command.HELP_COMMANDS, () -> show(new Preferences(program.settings(), program.keys()).atShortcuts()));
         actions.bind(Command.ABOUT, () -> dialogs.tell("About Quorate", "A topology designer for Pacemaker clusters.\nVersion "
                 + java.util.Optional.ofNullable(DesignerWindow.class.getPackage().getImplementationVersion()).orElse("unreleased")));
+    }
+
+    private void show(Preferences preferences) {
+        dialogs.choose("Preferences", preferences, java.util.List.of("Close"));
     }
 
     private void bindThemes() {
@@ -86,20 +86,5 @@ final class WindowCommands {
     /// Closing goes the same way as by the window's own button, so that unsaved changes are asked about.
     static void close(Window window) {
         window.fireEvent(new WindowEvent(window, WindowEvent.WINDOW_CLOSE_REQUEST));
-    }
-
-    private void help() {
-        GridPane table = new GridPane(24, 4);
-        for (Action action : actions.all()) {
-            String keys = action.keys().getValue().stream().map(key -> key.getDisplayText()).collect(java.util.stream.Collectors.joining(", "));
-            Label key = new Label(keys);
-            key.getStyleClass().add("mono");
-            Label menu = new Label(action.command().topic().title());
-            menu.getStyleClass().add("muted");
-            table.addRow(table.getRowCount(), menu, new Label(action.command().fullText()), key);
-        }
-        ScrollPane scroll = new ScrollPane(table);
-        scroll.setPrefSize(560, 480);
-        dialogs.choose("Keyboard shortcuts", scroll, java.util.List.of("Close"));
     }
 }

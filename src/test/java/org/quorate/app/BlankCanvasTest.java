@@ -118,7 +118,8 @@ class BlankCanvasTest {
             user.select("imapvm");
             user.press("Shortcut+Shift+E");
             user.clickAndName("Save…", "mailhub.sh");
-            user.chooseFromList("export-format", "CIB fragment of the selection");
+            user.chooseFromList("export-format", "CIB");
+            user.clickOn("export-part");
             user.clickAndName("Save…", "imapvm.xml");
 
             assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS_TO_EXPORT);

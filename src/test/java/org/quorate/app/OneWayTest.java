@@ -10,15 +10,18 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +32,10 @@ import org.quorate.app.action.Keys;
 import org.quorate.app.action.Menus;
 import org.quorate.app.dialog.finder.Entry;
 import org.quorate.app.dialog.finder.Finder;
+import org.quorate.app.widget.words.Summary;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.LocationConstraint;
 import org.quorate.platform.OperatingSystem;
 
 /// Each command has one name and one entry, and is reachable by its keys and by the search.
@@ -111,11 +117,94 @@ class OneWayTest {
 
     @Test
     void sixShortMenusListNoCommandTwice(TestWindow window) {
-        assertThat(menus(window)).extracting(Menu::getText).containsExactly("File", "Edit", "View", "Cluster", "What-if", "Help");
+        assertThat(menus(window)).extracting(Menu::getText).containsExactly("_File", "_Edit", "_View", "_Cluster", "_What-if", "_Help");
         assertThat(menus(window)).allSatisfy(menu -> assertThat(menu.getItems()).as("fits 720 pixels").hasSizeLessThanOrEqualTo(22));
         List<String> ids = menus(window).stream().flatMap(OneWayTest::items).map(MenuItem::getId).filter(id -> id != null).toList();
         assertThat(ids).doesNotHaveDuplicates().filteredOn(id -> id.matches("menu-(new|plan|import|find|quick|command).*"))
                 .containsExactlyInAnyOrder("menu-new", "menu-new-window", "menu-import", "menu-command-palette");
+    }
+
+    @Test
+    void eachEntryHasAMnemonicThatIsUniqueInItsMenu(TestWindow window) {
+        assertMnemonics(menus(window));
+    }
+
+    private static void assertMnemonics(List<? extends MenuItem> items) {
+        List<Character> letters = new ArrayList<>();
+        for (MenuItem item : items) {
+            if (item instanceof SeparatorMenuItem) {
+                continue;
+            }
+            String text = item.getText().replace("__", "");
+            assertThat(text).containsOnlyOnce("_");
+            assertThat(item.isMnemonicParsing()).as(text).isTrue();
+            letters.add(Character.toUpperCase(text.charAt(text.indexOf('_') + 1)));
+            // The menus with an id list files or lessons.
+            if (item instanceof Menu menu && menu.getId() == null) {
+                assertMnemonics(menu.getItems());
+            }
+        }
+        assertThat(letters).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aShortcutOfTheUserIsNoMnemonicAndMacOsHasNone(TestWindow window) {
+        Frames.after(() -> {
+            Menus menus = new Menus(recording(new Keys(Map.of(Command.FIT, List.of(KeyCombination.valueOf("Alt+F"))))));
+            assertThat(menus.bar(OperatingSystem.WINDOWS).getMenus().getFirst().getText()).isEqualTo("F_ile");
+            assertThat(menus.bar(OperatingSystem.MACOS).getMenus().getFirst().getText()).isEqualTo("File");
+        });
+    }
+
+    @Test
+    void altWithALetterOpensAMenuAndAnotherLetterRunsItsEntry(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.push(KeyCode.ALT, KeyCode.V);
+        Frames.until(() -> menus(window).get(2).isShowing());
+        window.push(KeyCode.C);
+        Frames.until(() -> window.actions().get(Command.VIEW_CLUSTER).onProperty().get());
+        assertThat(menus(window)).noneMatch(Menu::isShowing);
+    }
+
+    @Test
+    void noCommandHasTwoNames(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.select(ElementId.of("node1"));
+        window.settle();
+        Frames.after(window.lookup("#canvas").query()::requestFocus);
+        window.push(KeyCode.CONTEXT_MENU);
+        Frames.pass();
+        List<MenuItem> context = Window.getWindows().stream().filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> ((ContextMenu) menu).getItems().stream()).toList();
+        window.push(KeyCode.ESCAPE);
+        assertThat(context).extracting(MenuItem::getId).contains("menu-fail-selection").doesNotContain("menu-fit", "menu-select-all");
+
+        List<MenuItem> entries = Stream.concat(context.stream(), menus(window).stream().flatMap(OneWayTest::items)).toList();
+        for (Command command : Command.values()) {
+            assertThat(entries).filteredOn(item -> ("menu-" + command.id()).equals(item.getId()))
+                    .allSatisfy(item -> assertThat(item.getText().replace("_", "")).isEqualTo(command.text().replace("_", "")));
+        }
+        assertThat(Stream.of(Command.values()).map(Command::fullText)).as("nor has a name two commands").doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theOverlayListOffersPowerFencingAndPlacement() {
+        assertThat(Command.Submenu.OVERLAY.commands()).filteredOn(Command::isListed).extracting(Command::text).containsExactly("None",
+                "Power", "Fencing", "Placement");
+    }
+
+    @Test
+    void f1OpensTheShortcutsWithTheirSearch(TestWindow window) {
+        List<Node> searches = new ArrayList<>();
+        window.dialogs().willFill(content -> searches.addAll(content.lookupAll("#preferences-search")));
+        window.run(Command.HELP_COMMANDS);
+        assertThat(searches).hasSize(1);
+    }
+
+    @Test
+    void theTableWordsALocationAsTheOverlayDoes() throws Exception {
+        assertThat(TestWindow.threeNodes().topology().all(LocationConstraint.class).map(Summary::of))
+                .anyMatch(text -> text.startsWith("web-1 is restricted to guest1")).noneMatch(text -> text.startsWith("web-1 prefers"));
     }
 
     @Test

@@ -23,11 +23,14 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.event.Event;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Region;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -110,7 +113,12 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             actions().run(Command.VIEW_HARDWARE);
             window.work().goals().setOnlyWhileShown(true);
             window.work().store().begin(Design.EMPTY);
-            ((ToggleButton) window.parts().area().panels().preview().content().lookup("#export-commands")).fire();
+            Region export = window.parts().area().panels().preview().content();
+            ((ToggleButton) export.lookup("#export-commands")).fire();
+            ((ComboBox<?>) export.lookup("#export-style")).getSelectionModel().selectFirst();
+            if (export.lookup("#export-part") instanceof CheckBox part && part.isSelected()) {
+                part.fire();
+            }
             dialogs.forget();
             // Setting a theme discards JavaFX's style caches, which makes the next test much slower.
             if (program.themes().theme() != Theme.LIGHT) {

@@ -226,9 +226,10 @@ class TwoRoomsTest {
     private static void export(TrialUser user) throws TimeoutException {
         user.pressAndName("Shortcut+S", "rooms.yaml");
         user.press("Shortcut+Shift+E");
-        user.clickOn("export-script");
+        user.chooseFromList("export-style", "Guarded, with a plan");
         user.clickAndName("Save…", "rooms.sh");
-        user.chooseFromList("export-format", "CIB fragment of the selection");
+        user.chooseFromList("export-format", "CIB");
+        user.clickOn("export-part");
         user.clickAndName("Save…", "remotes.xml");
     }
 

@@ -36,6 +36,6 @@ class WindowCommandsTest {
     void anUnderscoreIsNoMnemonic(TestWindow window) {
         assertThat(window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream().flatMap(menu -> menu.getItems().stream())
                 .filter(item -> "menu-compare-crm-simulate".equals(item.getId())))
-                .singleElement().satisfies(item -> assertThat(item.isMnemonicParsing()).isFalse());
+                .singleElement().satisfies(item -> assertThat(item.getText()).contains("crm__simulate"));
     }
 }

@@ -187,7 +187,7 @@ public enum Command {
 
     WHAT_IF_MODE(WHAT_IF, NONE, "What-if", "mdi2f-flask-outline", "F9"),
     WHAT_IF_NOW(WHAT_IF, NONE, "Start from imported cluster status", "mdi2h-heart-pulse"),
-    FAIL_SELECTION(WHAT_IF, NONE, "Fail selection", "mdi2c-close-circle", "Shift+F9"),
+    FAIL_SELECTION(WHAT_IF, NONE, "Simulate failure", "mdi2c-close-circle", "Shift+F9"),
     WHAT_IF_PLAY(WHAT_IF, NONE, "Play or pause", "mdi2p-play"),
     WHAT_IF_STEP(WHAT_IF, NONE, "Step forward", "mdi2s-step-forward"),
     WHAT_IF_BACK(WHAT_IF, NONE, "Step back", "mdi2s-step-backward"),
@@ -253,6 +253,11 @@ public enum Command {
 
     public String text() {
         return text;
+    }
+
+    /// Whether a drop-down always lists it. The search and its keys run it in any case.
+    public boolean isListed() {
+        return submenu != Submenu.OVERLAY || List.of(OVERLAY_NONE, OVERLAY_POWER, OVERLAY_FENCING, OVERLAY_PLACEMENT).contains(this);
     }
 
     /// With the submenu before it where the text alone does not say enough: "Theme: Dark".

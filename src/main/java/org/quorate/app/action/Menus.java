@@ -3,6 +3,8 @@ package org.quorate.app.action;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Scene;
 import javafx.scene.control.CheckMenuItem;
@@ -11,6 +13,9 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -41,8 +46,36 @@ public final class Menus {
             ObservableValue<Boolean> inactive = bar.sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::focusedProperty)
                     .map(focused -> !focused).orElse(false);
             bar.getMenus().forEach(menu -> menu.disableProperty().bind(inactive));
+        } else {
+            underline(bar.getMenus(), actions.all().stream().flatMap(action -> action.keys().getValue().stream()).collect(Collectors.toSet()));
         }
         return bar;
+    }
+
+    /// Gives mnemonics to the entries of a menu and of its submenus, except to lists of files and lessons.
+    ///
+    /// @param shortcuts the keys of the commands, which no mnemonic may take
+    private void underline(List<? extends MenuItem> items, Set<KeyCombination> shortcuts) {
+        List<? extends MenuItem> entries = items.stream().filter(item -> !(item instanceof SeparatorMenuItem)).toList();
+        Mnemonics mnemonics = new Mnemonics(entries.stream().map(MenuItem::getText).toList(), letter -> isFree(letter, shortcuts));
+        for (int i = 0; i < entries.size(); i++) {
+            int entry = i;
+            MenuItem item = entries.get(i);
+            if (item.getProperties().get(Action.class) instanceof Action action) {
+                item.textProperty().bind(action.textProperty().map(text -> mnemonics.marked(entry, text)));
+            } else {
+                item.setText(mnemonics.marked(entry, item.getText()));
+            }
+            item.setMnemonicParsing(true);
+            if (item instanceof Menu menu && following.values().stream().noneMatch(lists -> lists.contains(menu))) {
+                underline(menu.getItems(), shortcuts);
+            }
+        }
+    }
+
+    private static boolean isFree(char letter, Set<KeyCombination> shortcuts) {
+        KeyCode code = KeyCode.getKeyCode(String.valueOf(letter));
+        return code != null && !shortcuts.contains(new KeyCodeCombination(code, KeyCombination.ALT_DOWN));
     }
 
     /// A context menu with some commands, a line between the sections.
@@ -84,6 +117,7 @@ public final class Menus {
         MenuItem item = action.isToggle() ? toggle(action) : new MenuItem();
         item.setId("menu-" + action.command().id());
         item.setMnemonicParsing(false);
+        item.getProperties().put(Action.class, action);
         item.textProperty().bind(action.textProperty());
         item.disableProperty().bind(action.enabledProperty().not());
         if (!action.isToggle()) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -62,6 +63,13 @@ public final class Preferences extends VBox {
         GridPane size = new GridPane(12, 8);
         size.addRow(0, new Label("Interface scale"), scale(), Labels.of("applies after a restart", "muted"));
         getChildren().addAll(size, Labels.of("Keyboard shortcuts", "strong"), search, commands, change, remark);
+    }
+
+    /// Opens with the cursor in the search for shortcuts.
+    public Preferences atShortcuts() {
+        // The dialog first gives the focus to its own first control.
+        sceneProperty().subscribe((_, _) -> Platform.runLater(search::requestFocus));
+        return this;
     }
 
     private ComboBox<Double> scale() {

@@ -78,6 +78,7 @@ public final class ViewSwitch extends HBox {
             RadioMenuItem item = new RadioMenuItem(action.command().text());
             item.setId("tool-" + action.command().id());
             item.disableProperty().bind(action.enabledProperty().not());
+            item.visibleProperty().bind(action.onProperty().map(on -> on || action.command().isListed()));
             items.put(item, action);
             item.setOnAction(_ -> {
                 action.run();

@@ -11,7 +11,7 @@ public enum Role {
     CLUSTER_NODE("Cluster node"),
     REMOTE_NODE("Remote node"),
     GUEST_NODE("Guest node"),
-    OPAQUE_VM("Opaque VM"),
+    OPAQUE_VM("Managed VM"),
     QUORUM_DEVICE("Quorum device"),
     NONE("None");
 
@@ -25,9 +25,13 @@ public enum Role {
         return title;
     }
 
-    /// Accepts the beginning of the title, in any letter case.
+    /// Accepts the beginning of the title, in any letter case. Existing spreadsheets call a managed VM "Opaque VM".
     public boolean matches(String text) {
-        return !text.isEmpty() && title.regionMatches(true, 0, text, 0, text.length());
+        return begins(title, text) || (this == OPAQUE_VM && begins("Opaque VM", text));
+    }
+
+    private static boolean begins(String name, String text) {
+        return !text.isEmpty() && name.regionMatches(true, 0, text, 0, text.length());
     }
 
     static Role parse(String text, MachineKind kind) {

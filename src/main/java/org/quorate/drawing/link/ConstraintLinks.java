@@ -123,7 +123,7 @@ final class ConstraintLinks {
         Optional<Placed> target = scene.facts().nodes().find(name).map(directory::box).flatMap(seen::show);
         boolean prefers = score.orZero() >= 0;
         return scene.facts().resources().meant(named).stream().sorted().flatMap(resource -> show(resource, Role.named(location.role()), target).flatMap(source -> target.filter(node -> !node.bounds().contains(source.bounds())).map(node ->
-                new Link(id(location, resource), LinkKind.LOCATION, resource + (prefers ? " prefers " : " avoids ") + name,
+                new Link(id(location, resource), LinkKind.LOCATION, resource + " " + LocationWords.verb(location, score) + " " + name,
                         Set.of(BoxId.of(location.id()), source.id(), node.id()), new Statement.Whole(location.id()), routes.beside(source, node, 2),
                         Link.End.NONE, prefers ? Link.End.SQUARE : Link.End.HOLLOW, label(source, node, score.text())))).stream());
     }

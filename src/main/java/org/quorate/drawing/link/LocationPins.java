@@ -36,7 +36,7 @@ record LocationPins(Scene scene, Directory directory, TextMeasure measure) {
                                 .flatMap(resource -> ends.instances(resource, LinkEnds.Role.named(location.role())).stream())
                                 .filter(instance -> !instance.equals(node) && node.bounds().contains(instance.bounds()))
                                 .flatMap(instance -> seen.find(instance.id()).filter(shown -> shown.kind() != Box.Kind.HOST).stream())
-                                .forEach(shown -> exclusive.merge(shown, location.discovery().filter("exclusive"::equals).isPresent(),
+                                .forEach(shown -> exclusive.merge(shown, LocationWords.restricts(location),
                                         Boolean::logicalOr)));
             }
         });

@@ -37,7 +37,7 @@ class ImportMemoryTest {
                 cluster -> cluster.withCorosync(cluster.corosync().withTransport(Optional.of("udpu"))))));
         window.run(Command.SAVE);
         window.openPanel("export");
-        window.fire("#export-script");
+        window.fire("#export-changes");
         window.settle();
         List<String> notices = window.labels("#export-complete");
         assertThat(notices).singleElement().asString().contains("Risks during the change", "stop");
@@ -55,7 +55,7 @@ class ImportMemoryTest {
         Path source = Files.writeString(window.home().resolve("shop.txt"), CLUSTER);
         Path design = importedAndSaved(window, source);
         window.openPanel("export");
-        window.fire("#export-script");
+        window.fire("#export-changes");
         Path moved = Files.move(source, source.resolveSibling("moved.txt"));
 
         reopen(window, design);

@@ -56,7 +56,7 @@ class OneImportTest {
         window.commit(Edit.remove("Delete", List.of(window.design().topology().named(Primitive.class, "old").orElseThrow().id())));
 
         window.run(Command.EXPORT);
-        window.fire("#export-script");
+        window.fire("#export-changes");
         window.settle();
         assertThat(window.labels("#export-explanation")).singleElement().asString().contains("changes since the import");
         assertThat(window.lookup("#script").queryAs(CodeArea.class).getText()).contains("remove old").doesNotContain("systemd:smb");

@@ -82,11 +82,12 @@ class ToolbarTest {
     @Test
     void theDropDownListsTheOverlaysAndNamesTheChosenOne(FxRobot robot) {
         MenuButton choices = robot.lookup("#tool-choice").query();
-        assertThat(choices.getItems()).extracting(MenuItem::getText).containsExactly("None", "Power", "Network");
+        assertThat(choices.getItems()).filteredOn(MenuItem::isVisible).extracting(MenuItem::getText).containsExactly("None", "Power");
         Frames.after(choices.getItems().get(1)::fire);
         assertThat(choices.getText()).isEqualTo("Power");
         Frames.after(() -> actions.run(Command.OVERLAY_NETWORK));
         assertThat(choices.getText()).isEqualTo("Network");
+        assertThat(choices.getItems()).as("another overlay is listed while it is on").allMatch(MenuItem::isVisible);
         assertThat(runs).containsExactly(Command.OVERLAY_POWER, Command.OVERLAY_NETWORK);
     }
 }

@@ -259,7 +259,7 @@ public final class LessonMode implements Mode {
     private void show(Opening open) {
         window.see().accept(open.solved ? FindingsVisibility.Findings.ALL : isSilent(open) ? FindingsVisibility.Findings.NONE
                 : FindingsVisibility.Findings.WITHOUT_REMEDIES);
-        window.frame().conceal(open.solved ? Set.of() : Permission.concealed(open.course.lesson()));
+        window.frame().conceal(open.solved ? Set.of() : Permission.concealed(open.course.lesson().hide()));
         window.whatIf().advise(open.solved);
         lock(isSolving(open) && !open.solved ? open.course.material().locked() : Set.of());
         actions.refresh();

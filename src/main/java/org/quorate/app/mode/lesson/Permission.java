@@ -1,6 +1,7 @@
 package org.quorate.app.mode.lesson;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -47,7 +48,7 @@ final class Permission {
                 : Permission::isHarmless;
     }
 
-    private static Set<Command> telling(Lesson.Panel panel) {
+    static Set<Command> telling(Lesson.Panel panel) {
         return TELLING.getOrDefault(panel, Set.of());
     }
 
@@ -58,8 +59,8 @@ final class Permission {
     }
 
     /// The panels that stay away, by their ids.
-    static Set<String> concealed(Lesson lesson) {
-        return lesson.hide().stream().flatMap(panel -> Stream.ofNullable(PANELS.get(panel))).flatMap(Set::stream)
+    static Set<String> concealed(List<Lesson.Panel> hidden) {
+        return hidden.stream().flatMap(panel -> Stream.ofNullable(PANELS.get(panel))).flatMap(Set::stream)
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -24,7 +24,7 @@ import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.mode.Mode;
 import org.quorate.app.mode.Playback;
-import org.quorate.app.mode.whatif.combinations.CombinationsPanel;
+import org.quorate.app.mode.whatif.combinations.CombinationsPane;
 import org.quorate.app.mode.whatif.consequences.ScenarioAdvice;
 import org.quorate.app.mode.whatif.consequences.ConsequencesPanel;
 import org.quorate.app.mode.whatif.consequences.SecondOpinion;
@@ -75,7 +75,7 @@ public final class WhatIfMode implements Mode {
     private final SecondOpinion opinion;
     private final ScenarioAdvice advisor;
     private final ConsequencesPanel consequences;
-    private final CombinationsPanel combinations;
+    private final CombinationsPane combinations;
     private final ScenariosPanel scenarios;
     private final ScenarioEdits saving;
     private final WhatIfKeys keys;
@@ -115,9 +115,9 @@ public final class WhatIfMode implements Mode {
         timeline = new TimelineBar(playthrough);
         events = new EventMenu(session, playthrough, dialogs);
         probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);
-        combinations = new CombinationsPanel(playthrough, tasks, dialogs, new DoubtNote(doubts));
+        combinations = new CombinationsPane(playthrough, tasks, dialogs, new DoubtNote(doubts));
         saving = new ScenarioEdits(session, playthrough, dialogs);
-        scenarios = new ScenariosPanel(session, tasks, playthrough, saving, dialogs);
+        scenarios = new ScenariosPanel(session, tasks, playthrough, saving, dialogs, combinations.content());
         opinion = new SecondOpinion(tasks, playthrough);
         advisor = new ScenarioAdvice(session, tasks, playthrough, checkers);
         consequences = new ConsequencesPanel(playthrough, opinion, advisor, this::inspect, saving::ask, session::commit,
@@ -167,9 +167,11 @@ public final class WhatIfMode implements Mode {
             playthrough.roll();
         });
         actions.bind(Command.SWEEP_PAIRS, () -> {
-            open(combinations);
+            open(scenarios);
             combinations.simulate(2);
         });
+        // A lesson that hides the weak points disables this command.
+        combinations.content().disableProperty().bind(actions.get(Command.SWEEP_PAIRS).enabledProperty().not());
     }
 
     private void offerLab() {
@@ -318,7 +320,7 @@ public final class WhatIfMode implements Mode {
     }
 
     private void lend() {
-        open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why, combinations));
+        open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why));
     }
 
     /// Nothing edits the design meanwhile; undo and redo reach what was done in the mode, such as saving a scenario, and no further.

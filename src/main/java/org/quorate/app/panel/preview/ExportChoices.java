@@ -10,6 +10,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
+import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.Opened;
+import org.quorate.app.settings.SettingsFile;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 
@@ -45,10 +47,12 @@ final class ExportChoices extends FlowPane {
         target.setId("export-target");
         target.setTooltip(new Tooltip("The version of pcs or Pacemaker to export for"));
         style.setId("export-style");
-        style.setAccessibleText("Contents of the script");
         part.setId("export-part");
         part.setTooltip(new Tooltip("Export only the selected objects and their dependencies"));
-        for (Control choice : List.of(style, target, part)) {
+        Label styleLabel = new Label("Style");
+        styleLabel.setLabelFor(style);
+        styleLabel.visibleProperty().bind(style.visibleProperty());
+        for (Control choice : List.of(styleLabel, style, target, part)) {
             choice.setMinWidth(USE_PREF_SIZE);
             choice.managedProperty().bind(choice.visibleProperty());
             getChildren().add(choice);
@@ -65,6 +69,15 @@ final class ExportChoices extends FlowPane {
 
     ObservableValue<ExportRequest> request() {
         return request;
+    }
+
+    /// Restores the last format and style, and stores each later choice. "Selection only" is not stored, because a selection does not last.
+    void rememberIn(SettingsFile settings, FormatChoice formats) {
+        List<String> stored = List.of(settings.get().export().split(" "));
+        formats.choose(stored.getFirst());
+        style.getItems().stream().filter(each -> stored.contains(each.name())).findFirst().ifPresent(style::setValue);
+        request.map(now -> now.format().id() + now.style().map(each -> " " + each.name()).orElse(""))
+                .subscribe((_, choice) -> settings.set(settings.get().withExport(choice)));
     }
 
     private void listOptions() {
@@ -108,10 +121,10 @@ final class ExportChoices extends FlowPane {
         Format chosen = format.getValue();
         Optional<Style> chosenStyle = Optional.ofNullable(style.getValue());
         part.setVisible(chosen.extent() == Format.Extent.DESIGN_OR_SELECTION);
-        boolean isPart = chosen.extent() == Format.Extent.SELECTION || part.isVisible() && part.isSelected();
+        boolean isPart = part.isVisible() && part.isSelected();
         List<ElementId> objects = isPart ? List.copyOf(selection.whole()) : List.of();
         request.set(new ExportRequest(chosen, Optional.ofNullable(target.getValue()).filter(chosen.targets()::contains), chosenStyle,
-                objects, chosenStyle.flatMap(this::baseline)));
+                isPart, objects, chosenStyle.flatMap(this::baseline)));
     }
 
     private Optional<Design> baseline(Style chosen) {

@@ -2,8 +2,6 @@ package org.quorate.app.panel.preview;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.diff.Hazard;
@@ -23,10 +21,12 @@ import org.quorate.model.ElementId;
 /// Holds the choices of the Export panel, and creates the export from them on any thread.
 ///
 /// @param target   empty: the version that the design specifies
+/// @param isPart   whether only the selection is wanted
 /// @param part     the objects to export; empty: all
 /// @param baseline the design that a change script starts from; empty: there is none
 @NullMarked
-record ExportRequest(Format format, Optional<String> target, Optional<Style> style, List<ElementId> part, Optional<Design> baseline) {
+record ExportRequest(Format format, Optional<String> target, Optional<Style> style, boolean isPart, List<ElementId> part,
+        Optional<Design> baseline) {
 
     /// The result of a request.
     ///
@@ -38,28 +38,16 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
             Optional<Deployment> deployment, List<String> interruptions) {}
 
-    /// A call of pcs, or of the function through which a script calls it.
-    private static final Pattern COMMAND = Pattern.compile("\\s+(pcs |new\\(\\)|new |new_cib).*");
-
     /// Says what a main export is and does; empty for the other formats.
     String explanation() {
         if (format.isDeployment()) {
             return "Numbered steps and their scripts, from freshly installed machines to a running cluster.";
         }
-        return style.filter(_ -> part.isEmpty()).map(Style::explanation).orElse("");
+        return style.filter(_ -> !isPart).map(Style::explanation).orElse("");
     }
 
     boolean lacksSelection() {
-        return format.extent() == Format.Extent.SELECTION && part.isEmpty();
-    }
-
-    /// The line at which the preview opens, counted from 0: a pcs script's first command, below its header.
-    int openingLine(String text) {
-        if (style.isEmpty() || !part.isEmpty()) {
-            return 0;
-        }
-        List<String> lines = text.lines().toList();
-        return IntStream.range(0, lines.size()).filter(line -> COMMAND.matcher(lines.get(line)).matches()).findFirst().orElse(0);
+        return isPart && part.isEmpty();
     }
 
     boolean isChangeScript() {

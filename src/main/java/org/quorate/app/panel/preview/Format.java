@@ -17,7 +17,7 @@ public record Format(String id, String title, Exporter exporter, List<String> ta
 
     /// Which objects a format exports.
     public enum Extent {
-        DESIGN, DESIGN_OR_SELECTION, SELECTION
+        DESIGN, DESIGN_OR_SELECTION
     }
 
     public Format {

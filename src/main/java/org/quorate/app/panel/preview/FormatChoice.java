@@ -10,7 +10,6 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.widget.control.ChoiceWords;
 
 /// Offers the main exports as buttons, and the other formats in a list beside them.
@@ -36,14 +35,9 @@ final class FormatChoice extends FlowPane {
         return chosen;
     }
 
-    /// Restores the last choice, and stores each later one. A fragment is not stored, because its selection does not last.
-    void rememberIn(SettingsFile settings) {
-        formats.stream().filter(format -> format.id().equals(settings.get().export())).findFirst().ifPresent(chosen::set);
-        chosen.subscribe((_, format) -> {
-            if (format.extent() != Format.Extent.SELECTION) {
-                settings.set(settings.get().withExport(format.id()));
-            }
-        });
+    /// Ignores an id that no format has.
+    void choose(String id) {
+        formats.stream().filter(format -> format.id().equals(id)).findFirst().ifPresent(chosen::set);
     }
 
     private ToggleButton button(Format format) {

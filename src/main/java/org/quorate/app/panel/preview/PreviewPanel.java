@@ -109,7 +109,7 @@ public final class PreviewPanel implements Panel {
 
     /// Opens on the format that was chosen last, also after a restart.
     public void rememberIn(SettingsFile settings) {
-        format.rememberIn(settings);
+        choices.rememberIn(settings, format);
     }
 
     /// An export without a verdict omits missed goals, so that it is the same before and after their search.
@@ -238,7 +238,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private void show(Exported exported) {
-        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight(), request.openingLine(exported.shown().text())));
+        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight()));
         steps.show(exported.deployment().map(Deployment::steps).orElse(List.of()));
         notices.show(request, exported);
         mark();

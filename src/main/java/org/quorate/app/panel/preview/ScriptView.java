@@ -30,7 +30,7 @@ public final class ScriptView extends CodeArea {
     private Highlight coloured = Highlight.SHELL;
     private final Function<String, Optional<Node>> sign;
     private int top;
-    private int opening;
+    private boolean keepsPlace;
     private boolean clicked;
     /// whether what is marked was chosen by a click in the text
     private boolean pointed;
@@ -73,14 +73,9 @@ public final class ScriptView extends CodeArea {
 
     /// Stays at the line where the caret is, unless the text is of another kind.
     public void show(ExportResult result, Highlight highlight) {
-        show(result, highlight, 0);
-    }
-
-    /// @param start the line to show, counted from 0, unless the user has put the caret elsewhere
-    void show(ExportResult result, Highlight highlight, int start) {
         if (!result.text().equals(shown.text())) {
-            int line = highlight == coloured && getCurrentParagraph() != opening ? getCurrentParagraph() : start;
-            opening = start;
+            int line = highlight == coloured && keepsPlace ? getCurrentParagraph() : 0;
+            keepsPlace = true;
             replaceText(result.text());
             StyleSpansBuilder<Collection<String>> styles = new StyleSpansBuilder<>();
             highlight.spans(result.text()).forEach(span -> styles.add(span.style().isEmpty() ? List.of() : List.of(span.style()), span.length()));
@@ -95,9 +90,9 @@ public final class ScriptView extends CodeArea {
         shown = result;
     }
 
-    /// Lets the next text open at its own start.
+    /// Lets the next text open at its first line.
     void forgetPlace() {
-        opening = getCurrentParagraph();
+        keepsPlace = false;
     }
 
     void setStale(boolean stale) {

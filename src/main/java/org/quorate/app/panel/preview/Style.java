@@ -6,16 +6,17 @@ import org.quorate.export.ExportOptions;
 /// The kinds of pcs script.
 public enum Style {
 
-    GUARDED("Whole design",
+    GUARDED("Guarded, with a plan",
             "Compares the whole design with the cluster, shows a plan, and applies the differences. On new hosts, it first creates "
                     + "the cluster."),
-    GUARDED_FROM_CIB("Whole design as a CIB",
-            "Like the script for the whole design, but it contains one CIB instead of a pcs command for each object."),
-    PLAIN("Plain commands", "Plain pcs commands for a new, empty cluster, without a plan. They work on a copy of the CIB."),
+    GUARDED_FROM_CIB("Guarded, with a CIB",
+            "Like the guarded script, but it contains one CIB instead of a pcs command for each object."),
+    PLAIN("Plain",
+            "A bash script for a new, empty cluster. It shows no plan. For a running cluster, choose a guarded script below."),
     CHANGES_SINCE_IMPORT("Changes since import",
-            "A change script: only your changes since the import. The cluster must still be as it was imported."),
+            "Applies only your changes since the import. The cluster must still be as it was imported."),
     CHANGES("Changes since last save",
-            "A change script: only your changes since the last save. The cluster must match the saved design.");
+            "Applies only your changes since the last save. The cluster must match the saved design.");
 
     private final String title;
     private final String explanation;

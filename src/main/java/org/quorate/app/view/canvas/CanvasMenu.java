@@ -23,8 +23,7 @@ final class CanvasMenu {
             List.of(Command.RENAME, Command.CONNECT, Command.CABLE, Command.FOLD, Command.LOCK, Command.RELEASE_LINE),
             List.of(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE, Command.MAKE_VM, Command.MAKE_HOST),
             List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
-            List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE),
-            List.of(Command.SELECT_ALL, Command.SELECT_SAME_KIND, Command.SELECT_CONNECTED, Command.FIT, Command.FIT_SELECTION));
+            List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE));
 
     private final CanvasView view;
     private final Actions actions;
@@ -67,16 +66,13 @@ final class CanvasMenu {
             item.setOnAction(_ -> view.insert(deed.item()));
             items.add(item);
         }
-        actions.find(Command.FAIL_SELECTION).filter(action -> action.enabledProperty().get()).ifPresent(action -> {
-            MenuItem fail = item(action);
-            fail.setText("Simulate failure");
-            items.add(fail);
-        });
+        actions.find(Command.FAIL_SELECTION).filter(action -> action.enabledProperty().get()).map(CanvasMenu::item).ifPresent(items::add);
         return items;
     }
 
     private static MenuItem item(Action action) {
         MenuItem item = new MenuItem(action.textProperty().get());
+        item.setId("menu-" + action.command().id());
         action.command().icon().ifPresent(icon -> item.setGraphic(new FontIcon(icon)));
         action.keys().getValue().stream().findFirst().ifPresent(item::setAccelerator);
         item.setOnAction(_ -> action.run());

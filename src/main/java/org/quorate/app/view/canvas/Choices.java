@@ -78,7 +78,7 @@ public final class Choices implements Chooser {
         if (only.isPresent()) {
             then.accept(only.get());
         } else if (at != null) {
-            AgentList list = new AgentList("Choose an agent, or type any name or systemd:UNIT", text -> ServiceAgents.matching(item, text), then);
+            AgentList list = new AgentList("Search agents, or type systemd:UNIT", text -> ServiceAgents.matching(item, text), then);
             hidePrompt = list::hide;
             list.show(view, at.getX() + 2, at.getY() + 2);
         }

@@ -34,7 +34,7 @@ import org.quorate.model.ElementId;
 public final class ClusterView extends DiagramView<ClusterDiagram> {
 
     private static final List<List<Command>> MENU = List.of(List.of(Command.CONNECT, Command.FENCE_ALL, Command.FAIL_SELECTION),
-            List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD, Command.FIT));
+            List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD));
     /// Larger selections stay in their folds, which are then highlighted.
     private static final int MOST_REVEALED = 24;
 

@@ -36,10 +36,10 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
             List.of(Command.CONNECT, Command.GROUP_SELECTED, Command.MEMBER_UP, Command.MEMBER_DOWN, Command.TAG_SELECTED,
                     Command.FAIL_SELECTION),
             List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE),
-            List.of(Command.FOLD, Command.EXPAND_LANES, Command.COLLAPSE_LANES, Command.SHOW_RELATED, Command.FIT));
+            List.of(Command.FOLD, Command.EXPAND_LANES, Command.COLLAPSE_LANES, Command.SHOW_RELATED));
 
     private final ServicesModel model;
-    private final Button first = new Button("Add a resource");
+    private final Button first = new Button("Add a service");
     private final Button workload = new Button(Command.INSERT_WORKLOAD.text());
     private final Label emptyText = Labels.of("", "muted");
     private final VBox empty = new VBox(12, emptyText, first, workload);

@@ -40,7 +40,7 @@ public final class AgentList {
         list.setPrefWidth(WIDTH);
         list.setFixedCellSize(ROW);
         list.setFocusTraversable(false);
-        list.setPlaceholder(Labels.of("No matches. For a systemd unit, type systemd:UNIT.", "muted"));
+        list.setPlaceholder(Labels.of("No agent matches. For a systemd unit, type systemd:UNIT.", "muted"));
         list.setCellFactory(_ -> new Cell());
         list.setOnMouseClicked(_ -> take());
         search.textProperty().subscribe(text -> {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.drawing.link.LocationWords;
 import org.quorate.model.AclGroup;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
@@ -81,7 +82,7 @@ public final class Summary {
             case LocationConstraint.Sets(List<ResourceSet> sets) -> sets(sets, ", ");
         };
         return subject + switch (location.place()) {
-            case LocationConstraint.OnNode(String node, Score score) -> (score.orZero() < 0 ? " avoids " : " prefers ") + node + ", score " + score.text();
+            case LocationConstraint.OnNode(String node, Score score) -> " " + LocationWords.verb(location, score) + " " + node + ", score " + score.text();
             case LocationConstraint.ByRules(var rules) -> rules.isEmpty() ? "" : ": " + rules.stream().map(RuleWords::of).collect(Collectors.joining("; "));
         };
     }

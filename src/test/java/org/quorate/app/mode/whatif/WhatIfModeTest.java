@@ -135,14 +135,14 @@ class WhatIfModeTest {
         window.open(TestWindow.threeNodes());
         window.fail("rack-b");
         window.fire("#timeline-first");
-        for (String place : List.of("#canvas", "#consequences", "#what-if-leave", "#tab-combinations", "#timeline-lanes")) {
+        for (String place : List.of("#canvas", "#consequences", "#what-if-leave", "#tab-scenarios", "#timeline-lanes")) {
             Frames.after(window.lookup(place).query()::requestFocus);
             window.tap(KeyCode.RIGHT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 2 of");
             window.tap(KeyCode.LEFT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 1 of");
         }
-        Frames.after(window.lookup("#tab-combinations").query()::requestFocus);
+        Frames.after(window.lookup("#tab-scenarios").query()::requestFocus);
         window.tap(KeyCode.ESCAPE);
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
         Frames.after(window.lookup("#canvas").query()::requestFocus);

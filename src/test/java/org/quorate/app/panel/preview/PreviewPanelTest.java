@@ -77,7 +77,7 @@ class PreviewPanelTest {
                   resources: [{primitive: watch, agent: "ocf:shop:probe"}]
                 """).design());
         window.openPanel("export");
-        window.fire("#export-script");
+        guard(window);
         window.settle();
         assertThat(script(window)).contains("ocf:shop:probe", "door-state");
     }
@@ -118,16 +118,19 @@ class PreviewPanelTest {
     }
 
     @Test
-    void bothPcsScriptsOpenAtTheirFirstCommand(TestWindow window) throws Exception {
+    void bothPcsScriptsOpenAtTheirFirstLine(TestWindow window) throws Exception {
         window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("cluster")));
         window.run(Command.EXPORT);
         CodeArea text = window.lookup("#script").queryAs(CodeArea.class);
-        for (String choice : List.of("#export-commands", "#export-script", "#export-commands")) {
-            window.fire(choice);
+        assertThat(window.labels(".format-segment")).containsExactly("pcs script", "Change script", "Deployment folder");
+        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
+        for (Style choice : List.of(Style.PLAIN, Style.GUARDED, Style.PLAIN)) {
+            Frames.after(() -> style.setValue(choice));
             window.settle();
             Frames.pass();
-            assertThat(text.getText(text.firstVisibleParToAllParIndex())).as(choice).contains("pcs host auth");
-            assertThat(text.getText()).doesNotContain("he cluster cluster");
+            assertThat(text.firstVisibleParToAllParIndex()).as(choice.name()).isZero();
+            assertThat(text.getText()).contains("pcs host auth").doesNotContain("he cluster cluster");
+            Frames.after(() -> text.moveTo(20, 0));
         }
         assertThat(window.labels("#export-explanation")).singleElement().asString().contains("new, empty cluster");
     }
@@ -135,14 +138,16 @@ class PreviewPanelTest {
     @Test
     void theChoiceOutlastsARestart(TestWindow window) {
         window.run(Command.EXPORT);
-        window.fire("#export-deployment");
+        guard(window);
 
-        List<Format> formats = Stream.of("commands", "deployment").map(id -> new Format(id, id, new PcsExporter(),
-                List.of(), List.of(Style.PLAIN), ".sh", Highlight.SHELL, Format.Extent.DESIGN)).toList();
+        List<Format> formats = Stream.of("deployment", "commands").map(id -> new Format(id, id, new PcsExporter(),
+                List.of(), List.of(Style.PLAIN, Style.GUARDED), ".sh", Highlight.SHELL, Format.Extent.DESIGN)).toList();
         Frames.after(() -> {
-            FormatChoice restarted = new FormatChoice(formats);
-            restarted.rememberIn(new SettingsFile(window.home().resolve("settings")));
-            assertThat(restarted.chosen().getValue().id()).isEqualTo("deployment");
+            FormatChoice format = new FormatChoice(formats);
+            ExportChoices restarted = new ExportChoices(window.session(), window.selection(), format.chosen(), window.parts().work().store());
+            restarted.rememberIn(new SettingsFile(window.home().resolve("settings")), format);
+            assertThat(format.chosen().getValue().id()).isEqualTo("commands");
+            assertThat(restarted.request().getValue().style()).contains(Style.GUARDED);
         });
     }
 
@@ -151,7 +156,8 @@ class PreviewPanelTest {
         window.open(TestWindow.threeNodes());
         window.run(Command.EXPORT);
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
-        Frames.after(() -> format.setValue(format.getItems().get(1)));
+        Frames.after(() -> format.setValue(format.getItems().getFirst()));
+        window.fire("#export-part");
         window.settle();
         assertThat(script(window)).isEmpty();
         assertThat(window.labels("#export-complete")).singleElement().asString().startsWith("Select the objects");
@@ -197,7 +203,7 @@ class PreviewPanelTest {
         window.openPanel("export");
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Label caution = window.lookup("#export-caution").queryAs(Label.class);
-        Format crmsh = format.getItems().get(3);
+        Format crmsh = format.getItems().get(2);
         Format cib = format.getItems().getFirst();
 
         Frames.after(() -> format.setValue(crmsh));
@@ -210,7 +216,7 @@ class PreviewPanelTest {
         assertThat(caution.isVisible()).isFalse();
 
         window.select(Designs.id("web"));
-        Frames.after(() -> format.setValue(format.getItems().get(1)));
+        window.fire("#export-part");
         Frames.until(() -> !script(window).contains("other"));
         assertThat(caution.getText()).contains("merges by ID and removes nothing");
     }
@@ -220,7 +226,7 @@ class PreviewPanelTest {
         Design design = Designs.cluster().nodes(2).design();
         window.open(design.withInfo(Components.with(design.info(), "pcs", Optional.of("0.12"))));
         window.openPanel("export");
-        window.fire("#export-script");
+        guard(window);
         ComboBox<String> target = window.lookup("#export-target").queryComboBox();
         Frames.until(() -> script(window).contains("\nPCS=0.12\n"));
         assertThat(target.getValue()).isEqualTo("Version set in the design");
@@ -235,9 +241,7 @@ class PreviewPanelTest {
     void anUnsafeChangeIsSavedOnlyOnDemand(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(3).links(1).fenceEach().design());
         window.openPanel("export");
-        window.fire("#export-script");
-        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
-        Frames.after(() -> style.setValue(Style.CHANGES));
+        window.fire("#export-changes");
         window.commit(Edit.remove("Delete", List.of(Designs.id("fence-node3"))));
         Frames.until(() -> script(window).contains("remove fence-node3"));
         window.settle();
@@ -252,7 +256,6 @@ class PreviewPanelTest {
         assertThat(file).doesNotExist();
         window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
-        Frames.after(() -> style.setValue(Style.GUARDED));
     }
 
     @Test
@@ -260,9 +263,7 @@ class PreviewPanelTest {
         window.open(Designs.cluster().nodes(2).fenceEach().resource("db").resource("web").design());
         window.openPanel("export");
         Frames.until(() -> script(window).contains("build [CIB] | push"));
-        window.fire("#export-script");
-        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
-        Frames.after(() -> style.setValue(Style.CHANGES));
+        window.fire("#export-changes");
         Frames.until(() -> script(window).isEmpty());
         assertThat(window.labels("#export-complete")).containsExactly("No changes since the last save.");
 
@@ -272,7 +273,6 @@ class PreviewPanelTest {
         assertThat(window.labels("#export-interruptions")).singleElement().asString().contains("stops db");
         window.run(Command.SAVE);
         Frames.until(() -> script(window).isEmpty());
-        Frames.after(() -> style.setValue(Style.GUARDED));
     }
 
     @Test
@@ -314,6 +314,11 @@ class PreviewPanelTest {
         Frames.until(() -> script(window).contains("folded"));
     }
 
+    private static void guard(TestWindow window) {
+        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
+        Frames.after(() -> style.setValue(Style.GUARDED));
+    }
+
     private static String script(TestWindow window) {
         return window.lookup("#script").queryAs(CodeArea.class).getText();
     }
@@ -323,12 +328,9 @@ class PreviewPanelTest {
         Frames.after(() -> window.session().replace(Designs.cluster().nodes(2).resource("db").design(), Optional.empty(),
                 Optional.empty()));
         window.openPanel("export");
-        window.fire("#export-script");
-        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
-        Frames.after(() -> style.setValue(Style.CHANGES));
+        window.fire("#export-changes");
         Frames.until(() -> script(window).isEmpty()
                 && window.labels("#export-complete").getFirst().startsWith("There is no saved version"));
-        Frames.after(() -> style.setValue(Style.GUARDED));
     }
 
     @Test
@@ -339,7 +341,7 @@ class PreviewPanelTest {
                 """));
         Frames.until(() -> window.design().topology().named(Primitive.class, "db").isPresent());
         window.openPanel("export");
-        window.fire("#export-script");
+        window.fire("#export-changes");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         assertThat(style.getItems()).contains(Style.CHANGES_SINCE_IMPORT).doesNotContain(Style.CHANGES);
         Frames.until(() -> window.labels("#export-complete").contains("No changes since the import."));

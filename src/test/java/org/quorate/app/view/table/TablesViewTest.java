@@ -198,6 +198,7 @@ class TablesViewTest {
     @Test
     void aBmcAddressIsWrittenAtOnceAndWhatIfMakesItReadOnly(TestWindow window) throws TimeoutException {
         assertThat(window.lookup("#table-tab-fencing").tryQuery()).as("fencing has one matrix").isEmpty();
+        window.fire("#table-tab-machines");
         EditableGrid<DesignTable> grid = grid(window, "hosts");
         go(grid, at(grid, "node1", "bmc-address"));
         window.write("10.0.9.99", 0).push(KeyCode.TAB);

@@ -30,7 +30,9 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
     private final VBox cards = new VBox();
     private final VBox content;
 
-    public ScenariosPanel(DesignSession session, Tasks tasks, Playthrough playthrough, ScenarioEdits edits, Dialogs dialogs) {
+    /// @param combinations is shown below the scenarios
+    public ScenariosPanel(DesignSession session, Tasks tasks, Playthrough playthrough, ScenarioEdits edits, Dialogs dialogs,
+            Region combinations) {
         this.session = session;
         this.playthrough = playthrough;
         this.edits = edits;
@@ -46,7 +48,7 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
         ScrollPane scroll = new ScrollPane(cards);
         scroll.setFitToWidth(true);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        content = new VBox(head, scroll);
+        content = new VBox(head, scroll, combinations);
     }
 
     @Override

@@ -3,9 +3,11 @@ package org.quorate.app.mode.whatif.combinations;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javafx.beans.binding.Bindings;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.Separator;
 import javafx.scene.control.TreeItem;
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
@@ -18,7 +20,6 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.mode.whatif.play.DesignEngine;
 import org.quorate.app.mode.whatif.play.DoubtNote;
 import org.quorate.app.mode.whatif.play.Playthrough;
-import org.quorate.app.shell.Panel;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.task.Work;
@@ -32,10 +33,11 @@ import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.text.Count;
 
 /// Lists the smallest combinations of failures that lose quorum, prevent fencing or stop a service. A click plays one.
-public final class CombinationsPanel implements Panel {
+public final class CombinationsPane {
 
     /// A group with more combinations is collapsed at first.
     private static final int MANY = 12;
+    private static final double LIST_HEIGHT = 240;
 
     private final Playthrough playthrough;
     private final Tasks tasks;
@@ -57,7 +59,7 @@ public final class CombinationsPanel implements Panel {
         }
     }
 
-    public CombinationsPanel(Playthrough playthrough, Tasks tasks, Dialogs dialogs, DoubtNote doubts) {
+    public CombinationsPane(Playthrough playthrough, Tasks tasks, Dialogs dialogs, DoubtNote doubts) {
         this.playthrough = playthrough;
         this.tasks = tasks;
         this.dialogs = dialogs;
@@ -79,37 +81,20 @@ public final class CombinationsPanel implements Panel {
                 playSelected();
             }
         });
-        VBox head = new VBox(state, new FlowPane(8, 6, pairs, triples, all));
+        VBox head = new VBox(Labels.of("Combinations of failures", "strong"), state, new FlowPane(8, 6, pairs, triples, all));
         head.getStyleClass().add("what-if-head");
         VBox.setVgrow(tree, Priority.ALWAYS);
-        content = new VBox(doubts, head, tree);
+        tree.visibleProperty().bind(Bindings.isNotEmpty(groups.getChildren()));
+        tree.managedProperty().bind(tree.visibleProperty());
+        tree.setPrefHeight(LIST_HEIGHT);
+        content = new VBox(new Separator(), head, doubts, tree);
+        tree.visibleProperty().subscribe(shown -> VBox.setVgrow(content, shown ? Priority.ALWAYS : Priority.NEVER));
         tasks.running().subscribe(() -> running.filter(RunningTask::isCancelled).ifPresent(_ -> forget()));
         forget();
     }
 
-    @Override
-    public String id() {
-        return "combinations";
-    }
-
-    @Override
-    public String title() {
-        return "Combinations";
-    }
-
-    @Override
-    public String icon() {
-        return "mdi2r-radar";
-    }
-
-    @Override
     public Region content() {
         return content;
-    }
-
-    @Override
-    public void takeFocus() {
-        tree.requestFocus();
     }
 
     /// Cancels the simulation and removes its results.
