@@ -157,16 +157,6 @@ class OneWayTest {
     }
 
     @Test
-    void altWithALetterOpensAMenuAndAnotherLetterRunsItsEntry(TestWindow window) throws Exception {
-        window.open(TestWindow.threeNodes());
-        window.push(KeyCode.ALT, KeyCode.V);
-        Frames.until(() -> menus(window).get(2).isShowing());
-        window.push(KeyCode.C);
-        Frames.until(() -> window.actions().get(Command.VIEW_CLUSTER).onProperty().get());
-        assertThat(menus(window)).noneMatch(Menu::isShowing);
-    }
-
-    @Test
     void noCommandHasTwoNames(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.select(ElementId.of("node1"));

@@ -41,6 +41,7 @@ import org.quorate.app.action.Keys;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.OpenFiles;
 import org.quorate.app.files.recovery.RecoveryFolder;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
@@ -227,6 +228,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     public Design design() {
         return session().design();
+    }
+
+    public DesignStore store() {
+        return window.work().store();
     }
 
     public Selection selection() {

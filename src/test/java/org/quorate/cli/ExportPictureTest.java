@@ -16,8 +16,10 @@ class ExportPictureTest {
 
     @Test
     void aLegendIsThereWhenItIsAskedFor() {
-        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing").out()).doesNotContain("only if a condition holds");
-        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing", "--legend").out()).contains("only if a condition holds");
+        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing").out())
+                .doesNotContain("only if a condition holds");
+        assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--overlay", "fencing", "--legend").out())
+                .contains("only if a condition holds");
     }
 
     @Test

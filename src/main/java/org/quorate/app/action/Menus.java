@@ -67,6 +67,7 @@ public final class Menus {
                 item.setText(mnemonics.marked(entry, item.getText()));
             }
             item.setMnemonicParsing(true);
+            MenuLetters.enableAround(item);
             if (item instanceof Menu menu && following.values().stream().noneMatch(lists -> lists.contains(menu))) {
                 underline(menu.getItems(), shortcuts);
             }

@@ -33,7 +33,7 @@ final class Mnemonics {
         return at < 0 ? escaped : escaped.substring(0, at) + "_" + escaped.substring(at);
     }
 
-    Optional<Character> letter(int entry) {
+    private Optional<Character> letter(int entry) {
         return owners.entrySet().stream().filter(owner -> owner.getValue() == entry).map(Map.Entry::getKey).findFirst();
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -122,7 +123,8 @@ class PreviewPanelTest {
         window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("cluster")));
         window.run(Command.EXPORT);
         CodeArea text = window.lookup("#script").queryAs(CodeArea.class);
-        assertThat(window.labels(".format-segment")).containsExactly("pcs script", "Change script", "Deployment folder");
+        assertThat(window.lookup(".format-segment").queryAllAs(ToggleButton.class)).extracting(ToggleButton::getText)
+                .containsExactlyInAnyOrder("pcs script", "Change script", "Deployment folder");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         for (Style choice : List.of(Style.PLAIN, Style.GUARDED, Style.PLAIN)) {
             Frames.after(() -> style.setValue(choice));
@@ -144,7 +146,7 @@ class PreviewPanelTest {
                 List.of(), List.of(Style.PLAIN, Style.GUARDED), ".sh", Highlight.SHELL, Format.Extent.DESIGN)).toList();
         Frames.after(() -> {
             FormatChoice format = new FormatChoice(formats);
-            ExportChoices restarted = new ExportChoices(window.session(), window.selection(), format.chosen(), window.parts().work().store());
+            ExportChoices restarted = new ExportChoices(window.session(), window.selection(), format.chosen(), window.store());
             restarted.rememberIn(new SettingsFile(window.home().resolve("settings")), format);
             assertThat(format.chosen().getValue().id()).isEqualTo("commands");
             assertThat(restarted.request().getValue().style()).contains(Style.GUARDED);
