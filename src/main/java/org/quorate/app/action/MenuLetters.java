@@ -2,9 +2,11 @@ package org.quorate.app.action;
 
 import java.util.List;
 import java.util.Locale;
+import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /// Lets an underlined letter choose its entry in an open menu without Alt, which JavaFX requires on Linux.
@@ -32,7 +34,7 @@ final class MenuLetters {
         } else if (event.getEventType() == KeyEvent.KEY_TYPED && event.getCharacter().matches("\\p{Alnum}")) {
             event.consume();
             innermost(popup.getItems()).stream().filter(item -> !item.isDisable() && hasLetter(item, event.getCharacter())).findFirst()
-                    .ifPresent(item -> choose(popup, item));
+                    .ifPresent(MenuLetters::choose);
         }
     }
 
@@ -51,15 +53,12 @@ final class MenuLetters {
                 && item.getText().replace("__", "").toLowerCase(Locale.ROOT).contains("_" + letter.toLowerCase(Locale.ROOT));
     }
 
-    private static void choose(ContextMenu popup, MenuItem item) {
-        if (item instanceof Menu submenu) {
-            submenu.show();
-            return;
+    /// Presses Enter on the row, because only the skin can place a submenu.
+    private static void choose(MenuItem item) {
+        Node row = item.getStyleableNode();
+        if (row != null) {
+            row.requestFocus();
+            row.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
         }
-        popup.hide();
-        for (Menu menu = item.getParentMenu(); menu != null; menu = menu.getParentMenu()) {
-            menu.hide();
-        }
-        item.fire();
     }
 }
