@@ -55,7 +55,7 @@ public final class AddressBook {
             }
         }
         if (element instanceof Host host) {
-            host.controller().ifPresent(bmc -> add(bmc.address().stream(), bmc.port().stream(), Part.controller(host.id())));
+            host.controller().ifPresent(bmc -> add(bmc.address().stream(), host.bmcPort().stream(), Part.controller(host.id())));
         }
     }
 

@@ -85,8 +85,7 @@ public final class Endpoints {
         return switch (element) {
             case null -> Endpoint.unknown(part.element().value()).needing(part);
             case Host host when part.aspect() == Part.Aspect.CONTROLLER ->
-                    appliance(host.name() + part.suffix(), part, host.controller().flatMap(ManagementController::port).stream())
-                            .withAddress(host.controller().flatMap(ManagementController::address));
+                    bmc(host, part);
             case Host host -> machine(host, Optional.of(host.id()));
             case VirtualMachine vm -> hosted(machine(vm, Optional.empty()), managers.containsKey(vm.id()) ? Optional.empty() : vm.host());
             case SharedStorage storage -> hosted(appliance(storage.name(), part, storage.ports().stream()), storage.place());
@@ -189,6 +188,14 @@ public final class Endpoints {
         }
         return new Endpoint(machine.name(), Optional.empty(), List.of(Part.of(machine.id())), attachments,
                 PlaceTree.of(topology).site(machine.id()), host, Optional.ofNullable(managers.get(machine.id())));
+    }
+
+    /// A BMC that shares a port of its host needs that port, but not the host.
+    private Endpoint bmc(Host host, Part part) {
+        List<Part> shared = host.portSharedWithBmc().map(number -> Part.port(host.id(), number)).stream().toList();
+        return appliance(host.name() + part.suffix(), part, Stream.empty())
+                .withAttachments(host.bmcPort().map(port -> Attachment.of(port, shared)).stream().toList())
+                .withAddress(host.controller().flatMap(ManagementController::address));
     }
 
     private Endpoint appliance(String name, Part part, Stream<Port> ports) {

@@ -130,7 +130,7 @@ public final class FenceWiring {
     public Optional<Port> port(FenceDevice device, Node node) {
         return device.primitive().wiring().flatMap(Primitive.Wiring::port).or(() -> switch (device.agent()) {
             case OUTLET -> pdu(device).flatMap(Pdu::port);
-            case CONTROLLER -> topology.find(node.machine(), Host.class).flatMap(Host::controller).flatMap(ManagementController::port);
+            case CONTROLLER -> topology.find(node.machine(), Host.class).flatMap(Host::bmcPort);
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> unitPort(device);
         });
     }

@@ -92,7 +92,9 @@ final class PhysicalForms {
             "The BMC of a host (IPMI, iLO, iDRAC).",
             Field.optional("address", Forms.TEXT, "The address that fence devices connect to."),
             Field.optional("port", PORT, "The network connection of the BMC."),
-            Field.optional("power", POWER, "The BMC's own PDU or power feed. Default: the power supplies of the host."));
+            Field.optional("power", POWER, "The BMC's own PDU or power feed. Default: the power supplies of the host."),
+            Field.optional("sharedPort", Forms.WHOLE_NUMBER,
+                    "The port of the host that the BMC uses instead of its own, from 1. The BMC is unreachable if that port fails.").since(6));
 
     static final RecordForm<Host> HOST = RecordForm.element(Host.class, "name", "A physical host.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),

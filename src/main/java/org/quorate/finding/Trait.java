@@ -22,6 +22,10 @@ public enum Trait {
     MISSPELLING,
     /// Giving the nodes addresses fixes it.
     NEEDS_ADDRESSES,
+    /// Concerns the addresses of nodes or BMCs, which are then not complete.
+    ADDRESSES,
+    /// Concerns how nodes are connected to each other, so that the cables are not complete.
+    CABLES,
     /// The nodes have one corosync link.
     SINGLE_LINK,
     /// Advice that applies to most clusters. It is listed after the other findings of its severity, in one line.

@@ -71,7 +71,8 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
                 cables.add(cable(Part.port(element.id(), cables.size() + 1), port, networkName(port)));
             }
             if (element instanceof Host host) {
-                host.controller().ifPresent(controller -> cables.add(ofController(Part.controller(host.id()), controller)));
+                host.controller().filter(_ -> host.portSharedWithBmc().isEmpty())
+                        .ifPresent(controller -> cables.add(ofController(Part.controller(host.id()), controller)));
             }
             return cables;
         }

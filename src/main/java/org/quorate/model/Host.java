@@ -62,4 +62,16 @@ public record Host(ElementId id, String name, Optional<ElementId> place, List<Po
     public Host withWatchdog(Optional<String> newWatchdog) {
         return new Host(id, name, place, supplies, ports, controller, newWatchdog, cores, memory, hypervisor, interfaces, resolves);
     }
+
+    /// Returns the number of the port that the BMC shares, if the host has that port.
+    public Optional<Integer> portSharedWithBmc() {
+        return controller.flatMap(ManagementController::sharedPort).filter(number -> number >= 1 && number <= ports.size());
+    }
+
+    /// Returns the connection of the BMC. If it shares a port, it has that port's switch, and its network unless it specifies a VLAN.
+    public Optional<Port> bmcPort() {
+        Optional<Port> own = controller.flatMap(ManagementController::port);
+        return portSharedWithBmc().map(number -> ports.get(number - 1))
+                .map(shared -> new Port(own.orElse(shared).network(), shared.through(), own.flatMap(Port::address))).or(() -> own);
+    }
 }

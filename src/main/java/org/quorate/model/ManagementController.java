@@ -7,13 +7,28 @@ import java.util.Optional;
 /// @param address by which a fence device reaches it
 /// @param port    how it is connected; empty: not known
 /// @param power   the [Pdu] or [PowerFeed] it has of its own; empty: it draws from the host's supplies
-public record ManagementController(Optional<String> address, Optional<Port> port, Optional<ElementId> power) {
+/// @param sharedPort the port of the host that it uses instead of its own, from 1: see [Host#bmcPort]
+public record ManagementController(Optional<String> address, Optional<Port> port, Optional<ElementId> power,
+                                   Optional<Integer> sharedPort) {
+
+    /// A BMC that shares no port. This constructor is part of the released rule API.
+    public ManagementController(Optional<String> address, Optional<Port> port, Optional<ElementId> power) {
+        this(address, port, power, Optional.empty());
+    }
 
     public ManagementController withAddress(Optional<String> newAddress) {
-        return new ManagementController(newAddress, port, power);
+        return new ManagementController(newAddress, port, power, sharedPort);
     }
 
     public ManagementController withPower(Optional<ElementId> newPower) {
-        return new ManagementController(address, port, newPower);
+        return new ManagementController(address, port, newPower, sharedPort);
+    }
+
+    public ManagementController withPort(Optional<Port> newPort) {
+        return new ManagementController(address, newPort, power, sharedPort);
+    }
+
+    public ManagementController withSharedPort(Optional<Integer> newSharedPort) {
+        return new ManagementController(address, port, power, newSharedPort);
     }
 }

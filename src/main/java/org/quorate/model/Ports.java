@@ -54,7 +54,7 @@ public final class Ports {
         Element changed = with(element, of(element).stream().map(change).toList());
         return switch (changed) {
             case Host host -> host.withController(
-                    host.controller().map(bmc -> new ManagementController(bmc.address(), bmc.port().map(change), bmc.power())));
+                    host.controller().map(bmc -> bmc.withPort(bmc.port().map(change))));
             case Primitive device ->
                     device.withWiring(device.wiring().map(old -> new Primitive.Wiring(old.unit(), old.power(), old.port().map(change))));
             default -> changed;

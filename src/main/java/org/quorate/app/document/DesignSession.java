@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
+import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.services.AgentChange;
+import org.quorate.designfile.FollowingDevices;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
@@ -27,7 +28,7 @@ import org.quorate.simulate.Status;
 
 /// The design that a window edits: one cell, one kind of event. Belongs to the JavaFX thread.
 ///
-/// [#commit], [#amend], [#undo], [#redo] and [#replace] are the only ways to change it. They refuse to run inside a listener: a
+/// [#commit], [#restore], [#amend], [#undo], [#redo] and [#replace] are the only ways to change it. They refuse to run inside a listener: a
 /// change that causes a change would make undo take back half of what the user did.
 public final class DesignSession {
 
@@ -36,7 +37,7 @@ public final class DesignSession {
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
     private final Map<Design, Design> amendments = new IdentityHashMap<>();
     private final RecentFacts recent = new RecentFacts();
-    private UnaryOperator<Edit> consequences = UnaryOperator.identity();
+    private FollowingDevices devices = FollowingDevices.NONE;
     private Function<Design, Map<String, String>> ownAgents = _ -> Map.of();
     private Consumer<String> sayAssumed = _ -> { };
     private Consumer<String> sayRemoved = _ -> { };
@@ -97,11 +98,22 @@ public final class DesignSession {
         return revision;
     }
 
+    /// Applies an edit and its [Consequences] as one step.
+    ///
     /// @return whether the edit changed something
     /// @throws IllegalStateException when called from a listener
     public boolean commit(Edit edit) {
+        return apply(Consequences.added(edit, design(), this::isNew, devices::with));
+    }
+
+    /// Applies an edit that takes its values from another version of the design. They already agree with each other.
+    public boolean restore(Edit edit) {
+        return apply(devices.with(edit));
+    }
+
+    private boolean apply(Edit edit) {
         Topology before = design().topology();
-        boolean changed = change(() -> history.commit(consequences.apply(edit), clock.instant(), this::isWithinLimits));
+        boolean changed = change(() -> history.commit(edit, clock.instant(), this::isWithinLimits));
         Assumed.said(edit.assumed()).filter(_ -> changed).ifPresent(sayAssumed);
         if (design().topology() != before) {
             AgentChange.removed(before, design().topology()).ifPresent(sayRemoved);
@@ -163,9 +175,9 @@ public final class DesignSession {
         });
     }
 
-    /// Says what each edit of the present design does besides, as part of the same step.
-    public void completeEdits(UnaryOperator<Edit> completion) {
-        consequences = completion;
+    /// Sets the fence devices that the file of the design derives from its hosts.
+    public void follow(FollowingDevices ofFile) {
+        devices = ofFile;
     }
 
     /// Says who hears what an edit has assumed, in whole sentences.

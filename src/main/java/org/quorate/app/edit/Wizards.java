@@ -42,7 +42,7 @@ public final class Wizards {
         Map<String, String> questions = new LinkedHashMap<>();
         numbering.rows().forEach(row -> questions.put("%s (%d)".formatted(row.title(), row.elements().size()), row.first()));
         ask("Assign IP addresses to all nodes",
-                "Enter the first address for each group of nodes. The rest follow in sequence, skipping addresses in use. "
+                "Enter the first address for each group. The rest follow in sequence, skipping addresses in use. "
                         + "An unchanged group keeps its addresses; only missing ones are added.",
                 "Assign", questions, answers -> {
                     List<String> replaced = numbering.replaced(numbering.sparingEdit(answers));

@@ -121,7 +121,7 @@ public final class DesignStore {
         comments = opened.comments();
         state = opened.state();
         devices = opened.devices();
-        session.completeEdits(devices::with);
+        session.follow(devices);
         found = opened.found().or(() -> found);
         boolean showsStatus = opened.found().isPresent() || session.status().isPresent();
         session.replace(edited, saved, found.filter(_ -> showsStatus).flatMap(Found::status));
@@ -252,8 +252,8 @@ public final class DesignStore {
         Known without = known();
         Known with = new Known(both.theirs().state(), both.theirs().design(), both.merged().comments(), both.merged().followingDevices());
         // the devices that follow from the hosts have done so
-        session.completeEdits(UnaryOperator.identity());
-        if (session.commit(Edit.of("Merge changes from disk", _ -> both.merged().design()))) {
+        session.follow(FollowingDevices.NONE);
+        if (session.restore(Edit.of("Merge changes from disk", _ -> both.merged().design()))) {
             session.markImported();
             merges.add(new Merge(before, session.design(), without, with));
         }
@@ -280,7 +280,7 @@ public final class DesignStore {
         state = known.state();
         comments = known.comments();
         devices = known.devices();
-        session.completeEdits(devices::with);
+        session.follow(devices);
         session.markSaved(known.saved());
         session.markLost(isGone() || isChangedOnDisk());
         listeners.forEach(Runnable::run);

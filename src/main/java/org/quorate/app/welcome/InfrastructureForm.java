@@ -46,6 +46,7 @@ final class InfrastructureForm extends GridPane {
             case ONE_SWITCH -> "One switch for each network";
             case TWO_SWITCHES -> "Two switches in each site";
             case TOP_OF_RACK -> "Switches per rack, with uplinks";
+            case EXISTING_SWITCH, HOST_PORT -> throw new IllegalArgumentException(pattern + " is only for BMCs");
         };
     }
 

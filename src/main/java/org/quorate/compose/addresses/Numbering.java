@@ -10,38 +10,44 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.address.IpAddress;
-import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.PortAddresses;
 import org.quorate.compose.Addresses;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.compose.Draft;
+import org.quorate.compose.cabling.BmcAddresses;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
-/// Numbers the addresses of all nodes in rows: cluster nodes on each corosync link, remote nodes, guest nodes.
+/// Numbers addresses in rows: cluster nodes on each corosync link, then remote nodes, guest nodes and BMCs on each network.
 public final class Numbering {
-
-    private static final List<String> ON_LINK = List.of("10.0.0.11", "10.0.1.11", "10.0.2.11");
 
     private static final int FIRST_MEMBER = 11;
     private static final int FIRST_REMOTE = 61;
     private static final int FIRST_GUEST = 101;
+    private static final int FIRST_SHARING_BMC = 201;
+    private static final int MANAGEMENT_RANGE = 9;
 
     private final Draft draft;
     private final ConnectionPorts ports;
+    private final NetworkRanges ranges;
     private final List<Row> rows = new ArrayList<>();
 
     /// Addresses that follow each other.
@@ -63,6 +69,7 @@ public final class Numbering {
     public Numbering(Design design, Facts facts) {
         draft = new Draft(design, facts);
         ports = new ConnectionPorts(design.topology());
+        ranges = new NetworkRanges(design.topology(), facts);
         List<ClusterNode> nodes = draft.all(ClusterNode.class).toList();
         int links =
                 Math.max(Math.max(1, corosync().links().size()), nodes.stream().mapToInt(node -> node.addresses().size()).max().orElse(0));
@@ -75,11 +82,12 @@ public final class Numbering {
         }
         addConnections("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(), FIRST_REMOTE);
         addConnections("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(), FIRST_GUEST);
+        addBmcs();
     }
 
     private String likelyOnLink(int link) {
-        return draft.topology().find(draft.facts().links().network(link), Network.class).flatMap(network -> host(network, FIRST_MEMBER))
-                .orElse(ON_LINK.get(Math.min(link, ON_LINK.size() - 1)));
+        Optional<ElementId> network = draft.facts().links().network(link);
+        return network.isEmpty() && link > 0 ? ranges.apart(link, FIRST_MEMBER) : ranges.address(network, link, FIRST_MEMBER);
     }
 
     private Optional<String> linkPortAddress(ClusterNode node, int link) {
@@ -89,17 +97,64 @@ public final class Numbering {
     }
 
     private void addConnections(String title, List<Primitive> resources, int number) {
-        String likely = resources.stream().flatMap(resource -> ports.networks(machine(resource)).stream())
-                .flatMap(network -> host(network, number).stream()).findFirst().orElse("10.0.0." + number);
-        add(title, resources, resource -> Remote.writtenAddressOf((Primitive) resource),
-                resource -> machine((Primitive) resource).flatMap(ports::portAddress), likely,
-                (resource, address) -> ConnectionPorts.withAddress((Primitive) resource, address));
+        Map<Optional<ElementId>, List<Primitive>> groups = byNetwork(resources, this::networkOf);
+        groups.forEach((network, group) -> add(groups.size() == 1 ? title : titled(title, network), group,
+                resource -> Remote.writtenAddressOf((Primitive) resource).filter(address -> isPossible((Primitive) resource, address)),
+                resource -> machine((Primitive) resource).flatMap(ports::portAddress), ranges.address(network, 0, number),
+                (resource, address) -> ConnectionPorts.withAddress((Primitive) resource, address)));
     }
 
-    /// Returns the address with a number in an IPv4 network, or the first address of a smaller network.
-    private static Optional<String> host(Network network, int number) {
-        return network.subnet().map(String::strip).flatMap(Subnet::parse).flatMap(subnet -> subnet.host(number).or(() -> subnet.host(1)))
-                .map(IpAddress::toString).filter(address -> IpAddress.parseV4(address).isPresent());
+    /// An address that no port of the machine can have counts as missing.
+    private boolean isPossible(Primitive resource, String address) {
+        return machine(resource).map(machine -> PortAddresses.canHave(draft.topology(), machine.ports(), address)).orElse(true);
+    }
+
+    /// Returns the network of the connection's address, else the best one of the machine, else that of the first Corosync link.
+    private Optional<ElementId> networkOf(Primitive resource) {
+        Optional<Machine> machine = machine(resource);
+        Optional<String> address = Remote.writtenAddressOf(resource).filter(each -> isPossible(resource, each));
+        return address.flatMap(each -> machine.flatMap(own -> ports.portFor(own, address, each))).map(Port::network)
+                .or(() -> ports.networks(machine).stream().map(Network::id).findFirst()).or(() -> draft.facts().links().network(0));
+    }
+
+    /// The BMCs of an imported cluster exist, and a guessed address could power off another host. So their rows propose none.
+    private void addBmcs() {
+        BmcAddresses known = new BmcAddresses(draft.facts());
+        List<Host> hosts = draft.all(Host.class).filter(host -> host.controller().isPresent() && draft.nodeOn(host).isPresent()).toList();
+        Map<Optional<ElementId>, List<Host>> groups = byNetwork(hosts, host -> host.bmcPort().map(Port::network));
+        groups.forEach((network, group) -> {
+            String title = groups.size() == 1 ? "BMCs" : titled("BMCs", network);
+            Function<Element, Optional<String>> read = host -> known.of((Host) host);
+            BiFunction<Element, String, Element> write = (host, address) -> BmcAddresses.with((Host) host, address);
+            if (DesignOrigin.isImported(draft.topology())) {
+                List<Host> lacking = group.stream().filter(host -> known.of(host).isEmpty()).toList();
+                add(title, lacking, read, _ -> Optional.empty(), "", write);
+            } else {
+                add(title, group, read, _ -> Optional.empty(), likelyForBmcs(network), write);
+            }
+        });
+    }
+
+    /// A BMC without a port is expected on the network of the other BMCs, or else on a management network.
+    private String likelyForBmcs(Optional<ElementId> own) {
+        Optional<ElementId> network = own
+                .or(() -> draft.all(Host.class).flatMap(host -> host.bmcPort().stream()).map(Port::network).findFirst())
+                .or(() -> draft.all(Network.class).filter(each -> each.purpose() == Network.Purpose.MANAGEMENT).map(Network::id)
+                        .findFirst());
+        if (network.isEmpty()) {
+            return ranges.apart(MANAGEMENT_RANGE, FIRST_MEMBER);
+        }
+        boolean isOwn =
+                draft.topology().find(network, Network.class).filter(each -> each.purpose() == Network.Purpose.MANAGEMENT).isPresent();
+        return ranges.address(network, MANAGEMENT_RANGE, isOwn ? FIRST_MEMBER : FIRST_SHARING_BMC);
+    }
+
+    private static <E> Map<Optional<ElementId>, List<E>> byNetwork(List<E> elements, Function<E, Optional<ElementId>> network) {
+        return elements.stream().collect(Collectors.groupingBy(network, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private String titled(String title, Optional<ElementId> network) {
+        return title + " on " + draft.topology().find(network, Network.class).map(Network::name).orElse("an unknown network");
     }
 
     private Optional<Machine> machine(Primitive resource) {
@@ -134,7 +189,7 @@ public final class Numbering {
         return rows;
     }
 
-    /// Returns the cluster nodes, remote connections and VM resources that lack an address.
+    /// Returns the cluster nodes, remote connections and VM resources that lack an address, and the hosts whose BMC does.
     public List<Element> lacking() {
         return rows.stream().<Element>flatMap(row -> row.elements().stream()
                 .filter(element -> row.read().apply(element).filter(address -> !address.isBlank()).isEmpty())).distinct().toList();
@@ -142,7 +197,7 @@ public final class Numbering {
 
     /// Gives every node the next address of its row, as one step. Addresses that something else has are left out.
     ///
-    /// @param firsts the first address of each row
+    /// @param firsts the first address of each row; further rows stay as they are
     /// @throws IllegalArgumentException when an address leads to no others
     public Edit edit(List<String> firsts) {
         return edit(firsts, _ -> false);
@@ -154,20 +209,56 @@ public final class Numbering {
         return edit(firsts, i -> firsts.get(i).isBlank() || firsts.get(i).strip().equals(rows.get(i).first()));
     }
 
+    /// Returns an address for each host of a node whose BMC has none, or that has no BMC yet. An imported cluster gets none.
+    public static Map<ElementId, String> proposedForBmcs(Design design, Facts facts) {
+        BmcAddresses known = new BmcAddresses(facts);
+        ManagementController unknown = new ManagementController(Optional.empty(), Optional.empty(), Optional.empty());
+        List<Host> lacking = design.topology().all(Host.class).filter(host -> known.of(host).isEmpty())
+                .map(host -> host.withController(Optional.of(host.controller().orElse(unknown)))).toList();
+        Design withBmcs = Edit.put("", lacking).apply(design);
+        Numbering numbering = new Numbering(withBmcs, facts);
+        Topology numbered = numbering.whereCountable(row -> row.elements().getFirst() instanceof Host).apply(withBmcs).topology();
+        Map<ElementId, String> proposed = new LinkedHashMap<>();
+        for (Host host : lacking) {
+            numbered.find(host.id(), Host.class).flatMap(known::of).ifPresent(address -> proposed.put(host.id(), address));
+        }
+        return proposed;
+    }
+
+    /// Gives the cluster nodes their addresses on a further link. Nothing changes while they lack those of an earlier link.
+    public Edit furtherLink(int link) {
+        boolean isNext = link > 0 && draft.all(ClusterNode.class).allMatch(node -> node.addresses().size() >= link);
+        return whereCountable(row -> isNext && row == rows.get(link));
+    }
+
+    /// Adds the missing addresses of some rows.
+    private Edit whereCountable(Predicate<Row> isWanted) {
+        try {
+            return sparingEdit(rows.stream().map(row -> isWanted.test(row) ? row.first() : "").toList());
+        } catch (IllegalArgumentException _) {
+            // No series follows from an IPv6 address or in a full subnet. The addresses are then reported as missing.
+            return sparingEdit(List.of());
+        }
+    }
+
     /// The addresses that an edit replaces: `node2 10.0.0.47 by 10.0.5.12`
     public List<String> replaced(Edit edit) {
         Topology after = edit.apply(draft.design()).topology();
-        return rows.stream().flatMap(row -> row.elements().stream().flatMap(element -> row.read().apply(element)
-                .flatMap(old -> after.find(element.id()).flatMap(row.read()).filter(now -> !now.equals(old))
+        return rows.stream().flatMap(row -> row.elements().stream().flatMap(element -> written(row, element)
+                .flatMap(old -> after.find(element.id()).flatMap(changed -> written(row, changed)).filter(now -> !now.equals(old))
                         .map(now -> "%s %s with %s".formatted(element.name(), old, now))).stream())).toList();
+    }
+
+    private static Optional<String> written(Row row, Element element) {
+        return element instanceof Primitive resource ? Remote.writtenAddressOf(resource) : row.read().apply(element);
     }
 
     /// @param kept by its place, whether a row keeps the addresses that it has
     private Edit edit(List<String> firsts, IntPredicate kept) {
         Set<String> used = new HashSet<>(Addresses.used(draft.topology()));
-        IntStream.range(0, rows.size()).filter(kept.negate()).forEach(i -> release(rows.get(i), firsts.get(i).strip(), used));
+        IntStream.range(0, firsts.size()).filter(kept.negate()).forEach(i -> release(rows.get(i), firsts.get(i).strip(), used));
         Map<ElementId, Element> changed = new LinkedHashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
+        for (int i = 0; i < firsts.size(); i++) {
             Row row = rows.get(i);
             AddressRow next = new AddressRow(firsts.get(i).strip(), used);
             for (Element element : row.elements()) {
@@ -175,14 +266,16 @@ public final class Numbering {
                     String address = (kept.test(i) ? row.drawn().apply(element) : Optional.<String>empty()).orElseGet(next::next);
                     changed.put(element.id(), row.write().apply(changed.getOrDefault(element.id(), element), address));
                     if (element instanceof Primitive resource) {
-                        machine(resource).map(machine -> ports.following(machine, Remote.writtenAddressOf(resource), address))
+                        machine(resource).map(machine -> (Machine) changed.getOrDefault(machine.id(), machine))
+                                .map(machine -> ports.following(machine, Remote.writtenAddressOf(resource), address))
                                 .ifPresent(machine -> changed.put(machine.id(), machine));
                     }
                 }
             }
         }
         List<Machine> machines = changed.values().stream().filter(ClusterNode.class::isInstance).map(ClusterNode.class::cast)
-                .flatMap(node -> draft.topology().find(node.machine(), Machine.class).map(machine -> connected(machine, node)).stream())
+                .flatMap(node -> draft.topology().find(node.machine(), Machine.class)
+                        .map(machine -> connected((Machine) changed.getOrDefault(machine.id(), machine), node)).stream())
                 .toList();
         machines.forEach(machine -> changed.put(machine.id(), machine));
         return Edit.put("Assign IP addresses", List.copyOf(changed.values()));

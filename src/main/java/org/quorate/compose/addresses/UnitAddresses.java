@@ -1,5 +1,6 @@
 package org.quorate.compose.addresses;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.quorate.model.edit.Edit;
 /// A management controller or a PDU and the fence devices that ask it each hold its address. For the user it is one address.
 public final class UnitAddresses {
 
-    /// A device and the host or PDU that it asks, which have the same address.
+    /// A device and the host or PDU that it asks, which have the same address. It is empty if neither has one yet.
     private record Pair(FenceDevice device, ElementId unit, String address) {}
 
     private UnitAddresses() {
@@ -60,12 +61,16 @@ public final class UnitAddresses {
 
     /// Whether a unit or a device may have another address. Most edits change none, and need no facts.
     static boolean mayDiffer(Topology before, Topology after) {
-        return borrows(before) || borrows(after) || !stated(before).equals(stated(after));
+        Map<ElementId, Optional<String>> old = stated(before);
+        return borrows(before) || borrows(after) || stated(after).entrySet().stream()
+                .anyMatch(now -> !old.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue()));
     }
 
-    private static List<Optional<String>> stated(Topology topology) {
-        return Stream.concat(topology.all(PhysicalElement.class).map(UnitAddresses::addressOf),
-                topology.fenceDevices().map(FenceDevice::addressOf)).toList();
+    private static Map<ElementId, Optional<String>> stated(Topology topology) {
+        Map<ElementId, Optional<String>> stated = new HashMap<>();
+        topology.all(PhysicalElement.class).forEach(unit -> stated.put(unit.id(), addressOf(unit)));
+        topology.fenceDevices().forEach(device -> stated.put(device.id(), FenceDevice.addressOf(device)));
+        return stated;
     }
 
     /// Whether a device may have its address from a template or by a reference.
@@ -76,9 +81,9 @@ public final class UnitAddresses {
     }
 
     private static Stream<Pair> pairs(Facts facts) {
-        return facts.fencing().devices().stream().flatMap(device -> device.address().stream().flatMap(address -> units(facts, device)
-                .filter(unit -> addressOf(unit, facts).equals(Optional.of(address))).limit(1)
-                .map(unit -> new Pair(device, unit, address))));
+        return facts.fencing().devices().stream().filter(device -> device.address().isPresent() || device.targets().size() == 1)
+                .flatMap(device -> units(facts, device).filter(unit -> addressOf(unit, facts).equals(device.address())).limit(1)
+                        .map(unit -> new Pair(device, unit, device.address().orElse(""))));
     }
 
     private static Stream<ElementId> units(Facts facts, FenceDevice device) {
@@ -112,7 +117,7 @@ public final class UnitAddresses {
             default -> unit;
         }).apply(design)).orElse(design);
         for (Pair pair : pairs) {
-            if (device(pair, now).flatMap(FenceDevice::address).equals(Optional.of(pair.address))) {
+            if (device(pair, now).map(device -> device.address().orElse("")).equals(Optional.of(pair.address))) {
                 changed = Changes.element(changed, pair.device.primitive().id(), Primitive.class, device -> device.withInstanceAttributes(
                         NvSet.with(device.instanceAttributes(), pair.device.addressParameter(), given.map(Value::of))));
             }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -37,6 +38,8 @@ final class CableLayer {
     private final FreeAddresses addresses;
     private final RingLinks rings;
     private final ConnectionAddresses connections;
+    private final BmcAddresses bmcAddresses;
+    private final List<String> sharing = new ArrayList<>();
     private final Map<ElementId, Integer> cables = new HashMap<>();
     private final List<String> misplaced = new ArrayList<>();
 
@@ -48,6 +51,7 @@ final class CableLayer {
         addresses = new FreeAddresses(design.topology());
         rings = new RingLinks(draft, facts, devices, addresses);
         connections = new ConnectionAddresses(draft, facts, devices, addresses);
+        bmcAddresses = new BmcAddresses(facts);
     }
 
     CablingResult lay() {
@@ -132,24 +136,56 @@ final class CableLayer {
     }
 
     private Optional<CableRow> rowOfBmc(Host host) {
-        Optional<ManagementController> bmc = host.controller();
-        return CabledDevices.rowOf(bmc.flatMap(ManagementController::port), bmc.flatMap(ManagementController::address), rows);
+        return CabledDevices.rowOf(host.bmcPort(), host.controller().flatMap(ManagementController::address), rows);
     }
 
     private Optional<CableRow> rowOfPdu(Pdu pdu) {
         return CabledDevices.rowOf(pdu.port(), pdu.address(), rows);
     }
 
-    /// The addresses of BMCs and PDUs stay unknown, because a fence device with a guessed address can power off another host.
     private void cableBmc(Host host) {
-        Optional<Port> old = host.controller().flatMap(ManagementController::port);
-        singleCable(host, old, rowOfBmc(host), 0, "the BMC of " + host.name())
-                .ifPresent(port -> draft.put(PortEdits.with(host, Part.controller(host.id()), Optional.of(port))));
+        if (host.portSharedWithBmc().isPresent()) {
+            return;
+        }
+        Optional<CableRow> row = rowOfBmc(host);
+        Optional<Host> connected = row.filter(each -> each.isWanted() && each.pattern() == CablePattern.HOST_PORT)
+                .flatMap(each -> sharingPort(host, each))
+                .or(() -> singleCable(host, host.bmcPort(), row, 0, "the BMC of " + host.name())
+                        .map(port -> (Host) PortEdits.with(host, Part.controller(host.id()), Optional.of(port))));
+        connected.ifPresent(each -> draft.put(withBmcAddress(each, row.orElseThrow())));
+    }
+
+    /// Shares the last cabled Ethernet port, because the first one usually carries Corosync link 0.
+    private Optional<Host> sharingPort(Host host, CableRow row) {
+        if (host.bmcPort().flatMap(Port::through).isPresent()) {
+            return Optional.empty();
+        }
+        for (int number = host.ports().size(); number > 0; number--) {
+            Port port = host.ports().get(number - 1);
+            if (port.through().isPresent() && draft.get(port.network(), Network.class).purpose() != Network.Purpose.STORAGE) {
+                switches.carry(port.through().get(), row.id());
+                sharing.add(host.name());
+                Port vlan = new Port(row.id(), Optional.empty(), host.bmcPort().flatMap(Port::address));
+                Host connected = (Host) PortEdits.with(host, Part.controller(host.id()), Optional.of(vlan));
+                Optional<Integer> shared = Optional.of(number);
+                return Optional.of(connected.withController(connected.controller().map(bmc -> bmc.withSharedPort(shared))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// In an imported cluster the address stays unknown, because a fence device with a guessed address can power off another host.
+    private Host withBmcAddress(Host host, CableRow row) {
+        if (DesignOrigin.isImported(draft.original()) || bmcAddresses.of(host).isPresent()) {
+            return host;
+        }
+        List<String> others = host.ports().stream().flatMap(port -> port.address().stream()).toList();
+        return addresses.take(row, others).map(address -> BmcAddresses.with(host, address)).orElse(host);
     }
 
     private boolean assumesRouteToBmcs() {
         List<Host> hosts = devices.hosts().stream().map(host -> draft.get(host.id(), Host.class)).toList();
-        List<Port> bmcs = hosts.stream().flatMap(host -> host.controller().flatMap(ManagementController::port).stream()).toList();
+        List<Port> bmcs = hosts.stream().flatMap(host -> host.bmcPort().stream()).toList();
         List<ElementId> reached = hosts.stream().flatMap(host -> host.ports().stream()).map(Port::network).distinct().toList();
         return bmcs.stream().anyMatch(bmc -> !reached.contains(bmc.network()));
     }
@@ -207,6 +243,9 @@ final class CableLayer {
                 .forEach(old -> extended.add(old.name()));
         if (!extended.isEmpty()) {
             notes.add("Adds networks to %s.".formatted(Names.listed(extended, NAMED)));
+        }
+        if (!sharing.isEmpty()) {
+            notes.add("The BMC shares a port of its host, and fails with that port: %s.".formatted(Names.listed(sharing, NAMED)));
         }
         notes.addAll(rings.notes());
         if (addresses.assigned() > 0) {

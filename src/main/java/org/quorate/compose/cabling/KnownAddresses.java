@@ -68,7 +68,7 @@ final class KnownAddresses {
             Ports.all(element).stream().filter(port -> port.network().equals(row.id()))
                     .forEach(port -> port.address().ifPresent(addresses::add));
             if (element instanceof Host host) {
-                host.controller().filter(bmc -> isOn(bmc.port(), row)).flatMap(ManagementController::address).ifPresent(addresses::add);
+                host.controller().filter(_ -> isOn(host.bmcPort(), row)).flatMap(ManagementController::address).ifPresent(addresses::add);
             } else if (element instanceof Pdu pdu && isOn(pdu.port(), row)) {
                 pdu.address().ifPresent(addresses::add);
             }

@@ -38,6 +38,7 @@ final class RowProposal {
     private final List<CableRow> rows = new ArrayList<>();
     /// A design that has cables gets further networks only on request.
     private final boolean isUncabled;
+    private final Optional<Network> spareRing;
 
     private RowProposal(Design design, Facts facts, CabledDevices devices) {
         topology = design.topology();
@@ -46,6 +47,7 @@ final class RowProposal {
         known = new KnownAddresses(topology, facts);
         fresh = new Fresh(design, Design.EMPTY);
         isUncabled = ports().allMatch(port -> port.through().isEmpty());
+        spareRing = SpareRings.secondLink(topology, facts);
     }
 
     static List<CableRow> of(Design design, Facts facts, CabledDevices devices) {
@@ -64,8 +66,8 @@ final class RowProposal {
         Links links = facts.links();
         int count = Math.max(links.count(), Math.min(USUAL_RINGS, links.most()));
         for (int link = 0; link < count; link++) {
-            Optional<Network> existing = networkOfLink(link);
-            boolean isWanted = link < Math.max(1, links.count()) || (isUncabled && wantsSecondRing());
+            Optional<Network> existing = link == 1 && spareRing.isPresent() ? spareRing : networkOfLink(link);
+            boolean isWanted = link < Math.max(1, links.count()) || (isUncabled && wantsSecondRing()) || spareRing.isPresent();
             Network network = existing.isPresent() ? existing.get() : newNetwork("ring" + link, Network.Purpose.CLUSTER);
             if (!hasRow(network)) {
                 add(network, OptionalInt.of(link), isWanted);
@@ -97,9 +99,10 @@ final class RowProposal {
 
     private void addOthers() {
         addExisting(Network.Purpose.CLUSTER);
-        addUsual(Network.Purpose.SERVICE, "clients", true);
-        addUsual(Network.Purpose.STORAGE, "storage", devices.arrays().stream().anyMatch(array -> array.ports().isEmpty()));
-        addUsual(Network.Purpose.MANAGEMENT, "management", true);
+        addUsual(Network.Purpose.SERVICE, "clients", isUncabled);
+        addUsual(Network.Purpose.STORAGE, "storage", isUncabled && devices.arrays().stream().anyMatch(array -> array.ports().isEmpty()));
+        addUsual(Network.Purpose.MANAGEMENT, "management",
+                isUncabled || devices.hosts().stream().anyMatch(host -> host.controller().isPresent() && host.bmcPort().isEmpty()));
     }
 
     private void addExisting(Network.Purpose purpose) {
@@ -110,7 +113,7 @@ final class RowProposal {
     private void addUsual(Network.Purpose purpose, String name, boolean isNeeded) {
         addExisting(purpose);
         if (rows.stream().noneMatch(row -> row.purpose() == purpose)) {
-            add(newNetwork(name, purpose), OptionalInt.empty(), isNeeded && isUncabled);
+            add(newNetwork(name, purpose), OptionalInt.empty(), isNeeded);
         }
     }
 
@@ -136,7 +139,8 @@ final class RowProposal {
         SubnetChoice subnets = new SubnetChoice(topology);
         Set<ElementId> withoutAddresses = new HashSet<>();
         rows.replaceAll(row -> {
-            if (row.network().subnet().isPresent() || isCabled(row) || devices.isFibreChannel(row.network())) {
+            boolean needsAddresses = spareRing.equals(Optional.of(row.network()));
+            if (row.network().subnet().isPresent() || (isCabled(row) && !needsAddresses) || devices.isFibreChannel(row.network())) {
                 return row;
             }
             List<String> addresses = new ArrayList<>(known.on(row));

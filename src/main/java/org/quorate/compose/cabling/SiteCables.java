@@ -15,7 +15,6 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
@@ -67,8 +66,8 @@ public final class SiteCables {
         return switch (element) {
             case Pdu pdu -> pdu.withFeed(pdu.feed().map(id -> feed(id, site))).withPort(pdu.port().map(port -> port(port, site)));
             case Host host -> host.withSupplies(supplies(host, site)).withPorts(ports(host.ports(), site))
-                    .withController(host.controller().map(controller -> new ManagementController(controller.address(),
-                            controller.port().map(port -> port(port, site)), controller.power().map(id -> feed(id, site)))));
+                    .withController(host.controller().map(controller -> controller.withPort(controller.port().map(port -> port(port, site)))
+                            .withPower(controller.power().map(id -> feed(id, site)))));
             case SharedStorage storage -> storage.withSupplies(supplies(storage, site)).withPorts(ports(storage.ports(), site));
             case Switch device -> device.withSupplies(supplies(device, site));
             default -> element;

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
@@ -51,6 +50,11 @@ final class SwitchChoice {
     /// Returns the first or second switch for a device, which then carries the network.
     ElementId get(CableRow row, Element device, int index) {
         DevicePlace own = DevicePlace.of(topology, device);
+        Optional<Switch> borrowed = CablePattern.GENERAL.contains(row.pattern()) ? Optional.empty() : ofAnotherNetwork(row, device, own);
+        if (borrowed.isPresent()) {
+            carry(borrowed.get().id(), row.id());
+            return borrowed.get().id();
+        }
         DevicePlace place = row.pattern() == CablePattern.TOP_OF_RACK ? own : own.wholeSite();
         List<ElementId> group = chosen.computeIfAbsent(new Group(row.id(), place), _ -> new ArrayList<>());
         while (group.size() <= index) {
@@ -61,9 +65,23 @@ final class SwitchChoice {
                 draft.put(
                         new Switch(next.id(), next.name(), next.place(), next.networks(), next.supplies(), cores(row, place.wholeSite())));
             }
-            carry(next.id(), row.id(), new HashSet<>());
+            carry(next.id(), row.id());
         }
         return group.get(index);
+    }
+
+    /// Prefers a switch that the host does not use, so that the host can be fenced when one of its own fails.
+    private Optional<Switch> ofAnotherNetwork(CableRow row, Element device, DevicePlace place) {
+        List<ElementId> own = Ports.of(device).stream().flatMap(port -> port.through().stream()).toList();
+        Comparator<Switch> best = Comparator.<Switch, Boolean>comparing(each -> own.contains(each.id()))
+                .thenComparing(each -> !DevicePlace.of(topology, each).equals(place)).thenComparing(each -> !each.carries(row.id()));
+        return draft.all(Switch.class).stream().filter(each -> serves(each, place.wholeSite()))
+                .filter(each -> each.carries(row.id()) || isForData(each)).min(best);
+    }
+
+    /// Adds a network to a switch and to the switches behind its uplinks.
+    void carry(ElementId device, ElementId network) {
+        carry(device, network, new HashSet<>());
     }
 
     /// Records a cable.
@@ -96,7 +114,7 @@ final class SwitchChoice {
         }
         Set<ElementId> avoided = onlySwitchesOfOtherRings(row);
         draft.all(Host.class)
-                .forEach(host -> host.controller().flatMap(ManagementController::port).flatMap(Port::through).ifPresent(avoided::add));
+                .forEach(host -> host.bmcPort().flatMap(Port::through).ifPresent(avoided::add));
         return avoided;
     }
 
@@ -163,7 +181,6 @@ final class SwitchChoice {
         return draft.all(Switch.class).stream().anyMatch(other -> other.uplinks().contains(device.id()));
     }
 
-    /// Adds a network to a switch and to the switches behind its uplinks.
     private void carry(ElementId id, ElementId network, Set<ElementId> visited) {
         if (!visited.add(id)) {
             return;

@@ -24,7 +24,6 @@ import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
-import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.Rack;
@@ -91,8 +90,7 @@ final class Spreading {
         return placed.withSupplies(Replugging.plugged(original.all(Pdu.class).toList(), placed))
                 .withPorts(host.ports().stream().map(port -> inRack(port, host.place(), rack)).toList())
                 .withController(host.controller()
-                        .map(bmc -> new ManagementController(bmc.address(),
-                                bmc.port().map(port -> inRack(port, host.place(), rack)), bmc.power())));
+                        .map(bmc -> bmc.withPort(bmc.port().map(port -> inRack(port, host.place(), rack)))));
     }
 
     /// Replaces a switch of the old rack by one of the new rack, if that rack has one for the network.

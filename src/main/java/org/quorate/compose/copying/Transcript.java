@@ -85,7 +85,7 @@ final class Transcript {
             case Pdu pdu -> components(Components.with(Components.with(pdu, "address", ifFree(pdu.address())), "port", pdu.port().map(this::ifFree)));
             case Port port -> components(new Port(port.network(), port.through(), next(port.address())));
             case ManagementController controller -> components(
-                    new ManagementController(ifFree(controller.address()), controller.port().map(this::ifFree), controller.power()));
+                    controller.withAddress(ifFree(controller.address())).withPort(controller.port().map(this::ifFree)));
             case Record record -> components(record);
             default -> value;
         };

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceLogin;
 import org.quorate.analysis.Node;
+import org.quorate.compose.DesignOrigin;
+import org.quorate.compose.addresses.Numbering;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.fencing.LevelFactory;
 import org.quorate.model.Design;
@@ -34,6 +36,8 @@ public final class FencingSetup {
     public enum Consent {
         /// Nodes whose fencing differs from the levels get these levels.
         ALL_NODES,
+        /// Nodes without any fence device get these levels.
+        UNFENCED_NODES,
         /// Levels by name replace levels by pattern or attribute, and other custom levels.
         OVERRIDE,
         ENABLE_FENCING
@@ -66,6 +70,26 @@ public final class FencingSetup {
         // Without any fencing, start with the usual first level, provided that it changes nothing until a value is entered.
         return read.nextMethod().filter(_ -> levels.isEmpty()).map(read::adding).filter(first -> !first.result().changesDesign())
                 .orElse(read);
+    }
+
+    /// The same with the likely answers of a new design: IPMI if there is no fencing yet, the levels for each node without fencing,
+    /// and an address for each BMC that lacks one.
+    public static FencingSetup proposed(Design design, Facts facts) {
+        FencingSetup setup = of(design, facts);
+        if (DesignOrigin.isImported(design.topology())) {
+            return setup;
+        }
+        if (setup.levels.isEmpty() && setup.nextMethod().equals(Optional.of(FencingMethod.IPMI))) {
+            setup = setup.adding(FencingMethod.IPMI);
+        }
+        Map<ElementId, String> addresses = Numbering.proposedForBmcs(design, facts);
+        for (Node node : setup.nodes) {
+            Optional<String> address = node.machine().map(addresses::get);
+            if (address.isPresent() && setup.values(node).bmc().isEmpty() && !setup.isLocked(node)) {
+                setup = setup.with(node, setup.values(node).withBmc(address.get()));
+            }
+        }
+        return setup.with(Consent.UNFENCED_NODES);
     }
 
     /// The design as it was read.
@@ -257,7 +281,7 @@ public final class FencingSetup {
     /// Whether the user has asked for exactly the listed levels on a node. Entering a value for a node without fencing does that too.
     boolean isAligned(Node node) {
         NodeFencing present = existing.of(node);
-        return has(Consent.ALL_NODES) || present.custom() || present.devices().isEmpty() && isEdited(node);
+        return has(Consent.ALL_NODES) || present.custom() || present.devices().isEmpty() && (isEdited(node) || has(Consent.UNFENCED_NODES));
     }
 
     /// Whether the devices of a level are written for a node. Otherwise the node keeps what it has, or lacks, of that method.

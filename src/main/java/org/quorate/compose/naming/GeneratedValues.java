@@ -3,10 +3,12 @@ package org.quorate.compose.naming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.model.Bundle;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
@@ -39,6 +41,22 @@ public final class GeneratedValues {
         return renaming.completed((before, after) -> Edit
                 .put("", followed(before.topology(), after.topology()).stream().map(Followed::element).toList()).apply(after))
                 .assuming(assumed);
+    }
+
+    /// Completes any edit for the resources that are new. Their files and images do not exist yet, even in an imported cluster.
+    public static Edit followingInNew(Design before, Edit edit, Predicate<ElementId> isNew) {
+        Design after = edit.apply(before);
+        List<Followed> followed =
+                followed(before.topology(), after.topology()).stream().filter(each -> isNew.test(each.element().id())).toList();
+        if (followed.isEmpty()) {
+            return edit;
+        }
+        Design completed = Edit.put("", followed.stream().map(Followed::element).toList()).apply(after);
+        List<Assumed> assumed = new ArrayList<>(edit.assumed());
+        assumed.removeAll(DomainFiles.kept(before, after));
+        assumed.addAll(DomainFiles.kept(before, completed));
+        followed.forEach(each -> assumed.add(each.assumed()));
+        return new Edit(edit.label(), edit.mergeKey(), _ -> completed, assumed);
     }
 
     private record Followed(Element element, Assumed assumed) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Fresh;
+import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CableRow;
 import org.quorate.compose.cabling.CablingSetup;
@@ -127,7 +128,7 @@ final class PlannedInfrastructure {
             boolean needsOneSwitch = pattern == CablePattern.TWO_SWITCHES && !isRedundant;
             rows.add(new CableRow(row.network(), row.link(), isWanted, needsOneSwitch ? CablePattern.ONE_SWITCH : pattern, isRedundant));
         }
-        design = setup.result(rows).design();
+        design = UnitAddresses.keptTogether(setup.edit(rows)).apply(design);
     }
 
     /// Switches and arrays use the PDUs of their rack, or else the feeds of their site.

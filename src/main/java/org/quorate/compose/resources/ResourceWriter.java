@@ -11,11 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.compose.Verdict;
-import org.quorate.compose.drop.NeededType;
+import org.quorate.compose.consequences.Consequences;
 import org.quorate.compose.drop.NewService;
 import org.quorate.compose.naming.Naming;
 import org.quorate.compose.resources.ResourceColumn.Kind;
-import org.quorate.compose.services.AgentPaths;
 import org.quorate.compose.table.Table.Cell;
 import org.quorate.compose.table.Table.Value;
 import org.quorate.compose.table.TableEdit.Rejection;
@@ -60,7 +59,7 @@ final class ResourceWriter {
                 .forEach((row, cells) -> (row < rows.size() ? Optional.of(rows.get(row)) : created(cells))
                         .ifPresent(resource -> writeRow(resource, row >= rows.size(), cells)));
         Design after = changed.isEmpty() ? design
-                : Edit.put("", changed).completed(NeededType::complete).completed(AgentPaths::complete).apply(design);
+                : Consequences.ofAgents(Edit.put("", changed)).apply(design);
         for (Edit renaming : renamedGuests) {
             after = renaming.apply(after);
         }

@@ -216,7 +216,7 @@ public final class References {
     }
 
     private ManagementController kept(ManagementController controller) {
-        return new ManagementController(controller.address(), keptPort(controller.port()), kept(controller.power()));
+        return controller.withPort(keptPort(controller.port())).withPower(kept(controller.power()));
     }
 
     private List<PowerSupply> keptSupplies(List<PowerSupply> supplies) {

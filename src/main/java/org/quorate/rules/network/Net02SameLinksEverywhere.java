@@ -3,9 +3,11 @@ package org.quorate.rules.network;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Links;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -16,6 +18,11 @@ final class Net02SameLinksEverywhere implements Rule {
     @Override
     public String id() {
         return "NET-02";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADDRESSES);
     }
 
     @Override

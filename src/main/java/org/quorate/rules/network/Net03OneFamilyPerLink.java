@@ -2,11 +2,13 @@ package org.quorate.rules.network;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -16,6 +18,11 @@ final class Net03OneFamilyPerLink implements Rule {
     @Override
     public String id() {
         return "NET-03";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADDRESSES);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
@@ -40,6 +41,11 @@ final class Net06LinksApart implements Rule {
     public Optional<String> missing(Facts facts) {
         boolean known = IntStream.range(0, facts.links().count()).allMatch(link -> facts.links().network(link).isPresent());
         return known ? Optional.empty() : Optional.of("The design does not specify the network of each corosync link.");
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.CABLES);
     }
 
     @Override

@@ -28,7 +28,8 @@ final class Net13StaticAddresses implements Rule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return problem.caseId().filter("no-address"::equals).isPresent() ? Set.of(Trait.NEEDS_ADDRESSES) : Set.of();
+        return problem.caseId().filter("no-address"::equals).isPresent() ? Set.of(Trait.NEEDS_ADDRESSES, Trait.ADDRESSES)
+                : Set.of(Trait.ADDRESSES);
     }
 
     @Override

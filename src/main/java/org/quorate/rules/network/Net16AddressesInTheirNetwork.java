@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
@@ -40,6 +41,11 @@ final class Net16AddressesInTheirNetwork implements Rule {
     @Override
     public RequiredInputs inputs() {
         return RequiredInputs.ANY_FILE.only(ClusterPart.NODES);
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADDRESSES);
     }
 
     @Override
@@ -114,7 +120,7 @@ final class Net16AddressesInTheirNetwork implements Rule {
 
     private static Stream<Use> uses(PhysicalElement element) {
         return switch (element) {
-            case Host host -> Stream.concat(ports(host), host.controller().stream().flatMap(controller -> controller.port().stream()
+            case Host host -> Stream.concat(ports(host), host.controller().stream().flatMap(controller -> host.bmcPort().stream()
                     .flatMap(port -> controller.address().or(port::address).stream()
                             .map(address -> new Use(host, address, port.network())))));
             case Machine machine -> ports(machine);

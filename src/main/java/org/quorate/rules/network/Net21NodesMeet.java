@@ -2,6 +2,7 @@ package org.quorate.rules.network;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
@@ -9,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -20,6 +22,11 @@ final class Net21NodesMeet implements Rule {
     @Override
     public String id() {
         return "NET-21";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADDRESSES, Trait.CABLES);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
@@ -13,6 +14,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.WrongPort;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
@@ -36,6 +38,11 @@ final class Net22NetworksAreCarried implements Rule {
     @Override
     public RequiredInputs inputs() {
         return RequiredInputs.ANY_FILE;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.CABLES);
     }
 
     @Override

@@ -126,6 +126,7 @@ final class ErasedFacts {
     private static void addBmc(ManagementController bmc, List<String> facts) {
         bmc.address().ifPresent(_ -> facts.add("the BMC address"));
         bmc.power().ifPresent(_ -> facts.add("the BMC's power source"));
+        bmc.sharedPort().ifPresent(_ -> facts.add("the port that the BMC shares"));
         bmc.port().ifPresent(port -> addPort(port, facts));
     }
 

@@ -25,7 +25,8 @@ class NumberingTest {
 
     @Test
     void each_row_begins_with_what_it_has_or_is_likely_to_get() {
-        assertThat(numbering.rows()).extracting(Numbering.Row::title).containsExactly("Cluster nodes", "Remote nodes", "Guest nodes");
+        assertThat(numbering.rows()).extracting(Numbering.Row::title).containsExactly("Cluster nodes", "Remote nodes", "Guest nodes",
+                "BMCs");
         assertThat(numbering.rows()).extracting(Numbering.Row::first).startsWith("10.0.0.11", "10.0.0.61");
     }
 

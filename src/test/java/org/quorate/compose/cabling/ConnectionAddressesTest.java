@@ -79,7 +79,7 @@ class ConnectionAddressesTest {
         Numbering numbering = numbering(design);
         List<String> proposed = numbering.rows().stream().map(Numbering.Row::first).toList();
 
-        assertThat(proposed).endsWith("10.0.2.14", "10.0.2.101");
+        assertThat(proposed).endsWith("10.0.2.14", "10.0.2.101", "10.0.9.11");
         assertThat(connections(numbering.sparingEdit(proposed).apply(design))).containsExactly("10.0.2.14", "10.0.2.15", "10.0.2.101");
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.app.dialog.cabling;
 
-import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -43,7 +42,7 @@ final class RowControls {
         subnet.setAccessibleText("Subnet of " + name);
         subnet.setPrefWidth(SUBNET_WIDTH);
         subnet.disableProperty().bind(wanted.selectedProperty().map(isWanted -> !isWanted || setup.hasFixedSubnet(proposed)));
-        pattern = ChoiceWords.box("cable-pattern-" + proposed.id(), List.of(CablePattern.values()), this::label, PATTERN_WIDTH);
+        pattern = ChoiceWords.box("cable-pattern-" + proposed.id(), CablePattern.of(proposed.purpose()), this::label, PATTERN_WIDTH);
         pattern.setValue(proposed.pattern());
         pattern.setAccessibleText("Pattern of " + name);
         pattern.disableProperty().bind(wanted.selectedProperty().not());
@@ -62,9 +61,11 @@ final class RowControls {
     private String label(CablePattern choice) {
         boolean isManagement = proposed.purpose() == Network.Purpose.MANAGEMENT;
         return switch (choice) {
-            case ONE_SWITCH -> "One switch";
+            case ONE_SWITCH -> isManagement ? "One management switch" : "One switch";
             case TWO_SWITCHES -> isManagement ? "Two switches, BMCs and PDUs apart" : "Two switches, a cable to each";
             case TOP_OF_RACK -> (proposed.isRedundant() ? "Two switches" : "One switch") + " per rack, with uplinks";
+            case EXISTING_SWITCH -> "A switch of another network";
+            case HOST_PORT -> "BMCs share a port of their host";
         };
     }
 

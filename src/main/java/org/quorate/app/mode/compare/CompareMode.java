@@ -223,7 +223,7 @@ public final class CompareMode implements Mode {
             Design design = wanted.decisions().apply(result.comparison());
             leave();
             wanted.taken().run();
-            session.commit(Edit.of("Import " + wanted.name(), _ -> design));
+            session.restore(Edit.of("Import " + wanted.name(), _ -> design));
             session.markImported();
         }));
     }
@@ -380,7 +380,7 @@ public final class CompareMode implements Mode {
             List<ObjectChange> all = byConsequence.inOrder();
             int next = all.indexOf(change) + 1;
             chosen = next < all.size() ? Optional.of(all.get(next)) : Optional.empty();
-            session.commit(result.comparison().takingBack(change));
+            session.restore(result.comparison().takingBack(change));
             session.markImported();
         }));
     }

@@ -56,7 +56,7 @@ public final class FencingCommand {
     }
 
     private void open(StackPane layers) {
-        FencingSetup setup = FencingSetup.of(session.design(), session.facts());
+        FencingSetup setup = FencingSetup.proposed(session.design(), session.facts());
         FencingDialog dialog = new FencingDialog(setup, setup.nodesAmong(selection.ids()), tasks, dialogs, checker.apply(session.design()));
         Subscription shown = ModalSheet.show(dialog, layers, session, actions, dialog::close, dialog::focusFirst);
         dialog.whenClosed(edit -> {

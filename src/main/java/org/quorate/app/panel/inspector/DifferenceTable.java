@@ -14,7 +14,6 @@ import javafx.scene.layout.Region;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Typing;
 import org.quorate.app.widget.control.ValueField;
-import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -117,8 +116,7 @@ final class DifferenceTable {
         }
         if (!changed.isEmpty()) {
             String of = changed.size() == 1 ? changed.getFirst().name() : Count.of(changed.size(), "object");
-            session.commit(UnitAddresses.keptTogether(
-                    Edit.put("Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of), changed)));
+            session.commit(Edit.put("Change %s of %s".formatted(ElementEdits.inSentence(columns.get(column).title()), of), changed));
         }
     }
 }

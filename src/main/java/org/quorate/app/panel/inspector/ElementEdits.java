@@ -11,12 +11,9 @@ import java.util.function.UnaryOperator;
 import org.quorate.app.panel.inspector.editor.Field;
 import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.form.Forms;
-import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
-import org.quorate.compose.drop.NeededType;
 import org.quorate.compose.naming.Naming;
 import org.quorate.compose.services.AgentChange;
-import org.quorate.compose.services.AgentPaths;
 import org.quorate.model.AgentName;
 import org.quorate.model.Cluster;
 import org.quorate.model.Components;
@@ -41,8 +38,7 @@ final class ElementEdits {
     /// @throws IllegalArgumentException if the new name cannot be given, or several would have it
     static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
         Edit edit = changing(form, records, change, design);
-        return edit.assuming(AgentChange.assumed(design, edit.apply(design))).completed(NeededType::complete)
-                .completed(AgentPaths::complete).completed(RemotePlatforms::withoutEmptied);
+        return edit.assuming(AgentChange.assumed(design, edit.apply(design)));
     }
 
     private static <R extends Record> Edit changing(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {

@@ -7,8 +7,6 @@ import org.quorate.app.panel.inspector.editor.Editor;
 import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.editor.FormContext;
 import org.quorate.app.panel.inspector.editor.RecordEditor;
-import org.quorate.compose.addresses.UnitAddresses;
-import org.quorate.compose.naming.Naming;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
@@ -25,8 +23,7 @@ final class ElementForm<R extends Record> {
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
         editor = RecordEditor.of(form).create(context.editing(ids),
-                change -> session.commit(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
-                        ids.stream().filter(session::isNew).toList())));
+                change -> session.commit(ElementEdits.of(form, present(), change, session.design())));
         editor.node().getStyleClass().add("element-form");
         show();
     }

@@ -3,6 +3,7 @@ package org.quorate.app.panel.status;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -11,10 +12,15 @@ import org.quorate.analysis.Votes;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.addresses.Numbering;
+import org.quorate.compose.cabling.SpareRings;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.layout.Cable;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
+import org.quorate.model.Network;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -29,6 +35,21 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
 
     public static DesignSteps of(Design design, Facts facts) {
         return new DesignSteps(quorum(facts), cables(design.topology(), facts), addresses(design, facts));
+    }
+
+    /// Returns the verdicts that can be shown beside some findings: no step is complete while a finding concerns its subject.
+    DesignSteps beside(List<Finding> findings) {
+        return new DesignSteps(quorum, beside(cables, findings, Set.of(Trait.CABLES, Trait.SINGLE_LINK)),
+                beside(addresses, findings, Set.of(Trait.ADDRESSES)));
+    }
+
+    private static StepState beside(StepState state, List<Finding> findings, Set<Trait> subject) {
+        List<Finding> own = findings.stream().filter(finding -> subject.stream().anyMatch(finding::has)).toList();
+        if (state.mark() != Mark.DONE || own.isEmpty()) {
+            return state;
+        }
+        Mark mark = own.stream().anyMatch(finding -> finding.severity() == Severity.ERROR) ? Mark.FAILED : Mark.OPEN;
+        return StepState.of(mark, Count.of(own.size(), "finding"), CheckedSteps.FINDINGS, own.getFirst().message());
     }
 
     private static StepState quorum(Facts facts) {
@@ -77,6 +98,12 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
                     "The design specifies no network port for the qnetd host %s.".formatted(name),
                     "Add a host with ports, and select it as the location of the quorum device.").withBrief("missing");
         }
+        Optional<Network> spare = SpareRings.secondLink(topology, facts);
+        if (open.isEmpty() && spare.isPresent()) {
+            return StepState.of(Mark.OPEN, spare.get().name() + " is not a Corosync link", dialog,
+                    "%s reaches all cluster nodes, and can become the second Corosync link.".formatted(spare.get().name()))
+                    .withBrief("unused ring");
+        }
         if (open.isEmpty()) {
             return StepState.of(Mark.DONE, "complete", new Destination.Run(Command.VIEW_HARDWARE),
                     Count.of(cables.size(), "port is", "ports are") + " connected to a switch.");
@@ -96,10 +123,12 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
             return StepState.of(Mark.NONE, "no nodes", table);
         }
         Destination dialog = new Destination.Run(Command.NUMBER_ADDRESSES);
-        List<String> lacking = numbering.lacking().stream().map(Element::name).toList();
+        List<Element> lacking = numbering.lacking();
         if (!lacking.isEmpty()) {
-            return StepState.of(Mark.OPEN, "missing for " + Count.of(lacking.size(), "node"), dialog,
-                    "The design specifies no address for " + Names.listed(lacking, MOST_NAMES) + ".")
+            long nodes = lacking.stream().filter(each -> !(each instanceof Host)).count();
+            List<String> names = lacking.stream().map(each -> (each instanceof Host ? "the BMC of " : "") + each.name()).toList();
+            return StepState.of(Mark.OPEN, "missing for " + (nodes > 0 ? Count.of(nodes, "node") : Count.of(lacking.size(), "BMC")), dialog,
+                    "The design specifies no address for " + Names.listed(names, MOST_NAMES) + ".")
                     .withBrief(lacking.size() + " missing");
         }
         return facts.origins().cib() ? StepState.of(Mark.DONE, "complete", table, "Every node has its addresses.")

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.scene.layout.Region;
@@ -11,6 +12,7 @@ import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.GoalTask;
 import org.quorate.app.widget.finding.Mark;
+import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.rules.CheckResult;
@@ -31,8 +33,9 @@ public final class TodoList {
         buttons = Stream.of(Step.values()).map(step -> new StepButton(step, open)).toList();
         row = new StepRow(buttons);
         follow(Step.QUORUM, steps, DesignSteps::quorum);
-        follow(Step.CABLES, steps, DesignSteps::cables);
-        follow(Step.ADDRESSES, steps, DesignSteps::addresses);
+        Supplier<List<Finding>> found = () -> check.value().map(CheckResult::findings).orElse(List.of());
+        check.listen(follow(Step.CABLES, steps, each -> each.beside(found.get()).cables()));
+        check.listen(follow(Step.ADDRESSES, steps, each -> each.beside(found.get()).addresses()));
         follow(Step.FENCING, fencing, CheckedSteps::fencing);
         Runnable showFindings = follow(Step.FINDINGS, check, this::findings);
         goals.listen(() -> {

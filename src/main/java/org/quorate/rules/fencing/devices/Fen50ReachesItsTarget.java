@@ -15,7 +15,6 @@ import org.quorate.analysis.Verdict.Cause;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
-import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
@@ -95,7 +94,7 @@ final class Fen50ReachesItsTarget implements Rule {
     }
 
     private static boolean isOutsideItsNetwork(Facts facts, Host host, String address) {
-        return host.controller().flatMap(ManagementController::port).flatMap(port -> facts.topology().find(port.network(), Network.class))
+        return host.bmcPort().flatMap(port -> facts.topology().find(port.network(), Network.class))
                 .flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet)).equals(Optional.of(false));
     }
 

@@ -13,6 +13,7 @@ import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.PortAddresses;
 import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -35,7 +36,8 @@ final class Rem25PortAndAddress implements Rule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NEEDS_ADDRESSES);
+        boolean canAssign = problem.caseId().filter(Set.of("no-address", "other-address")::contains).isPresent();
+        return canAssign ? Set.of(Trait.NEEDS_ADDRESSES, Trait.ADDRESSES) : Set.of(Trait.ADDRESSES);
     }
 
     @Override
@@ -72,7 +74,7 @@ final class Rem25PortAndAddress implements Rule {
         List<String> wrong = new ArrayList<>();
         for (String address : resolved.nodes().keySet()) {
             answers.add("%s on %s".formatted(address, Names.listed(resolved.resolving(address), 3)));
-            boolean isForeign = !ports.isEmpty() && ports.stream().noneMatch(port -> mayHave(facts, port, ports, address));
+            boolean isForeign = !PortAddresses.canHave(facts.topology(), ports, address);
             if (isForeign || Addresses.isLoopback(address)) {
                 wrong.add(answers.getLast());
             }
@@ -100,7 +102,7 @@ final class Rem25PortAndAddress implements Rule {
     private static Stream<Problem> other(Facts facts, Remote remote, String written) {
         List<String> drawn = drawnAddresses(facts, remote.node());
         List<Port> ports = ports(facts, remote.node()).toList();
-        if (ports.isEmpty() || !Addresses.isNumeric(written) || ports.stream().anyMatch(port -> mayHave(facts, port, ports, written))) {
+        if (PortAddresses.canHave(facts.topology(), ports, written)) {
             return Stream.empty();
         }
         List<String> networks = ports.stream().flatMap(port -> facts.topology().find(port.network(), Network.class).stream())
@@ -114,18 +116,6 @@ final class Rem25PortAndAddress implements Rule {
             problem = problem.choice(set(remote, remote.addressOption(), Addresses.plain(address)));
         }
         return Stream.of(problem);
-    }
-
-    /// A port without an address can have any in its subnet, unless it is in a bond whose address another port has.
-    private static boolean mayHave(Facts facts, Port port, List<Port> all, String address) {
-        Optional<String> own = port.fixedAddress().filter(Addresses::isNumeric);
-        if (own.isPresent()) {
-            return Addresses.plain(own.get()).equals(Addresses.plain(address));
-        }
-        Optional<Network> network = facts.topology().find(port.network(), Network.class);
-        boolean isBonded = port.address().isEmpty() && (port.through().isPresent() || network.filter(Network::bonded).isPresent())
-                && all.stream().anyMatch(other -> other.network().equals(port.network()) && other.fixedAddress().isPresent());
-        return !isBonded && network.flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet)).orElse(true);
     }
 
     private static Optional<String> drawnAddress(Facts facts, Node node) {

@@ -98,7 +98,7 @@ final class PossibleCables {
         }
         Part bmc = Part.controller(host.id());
         for (ManagementController controller : host.controller().stream().toList()) {
-            addAppliance(bmc, "the BMC of " + host.name(), controller.port(), controller.address(), List.of(bmc));
+            addAppliance(bmc, "the BMC of " + host.name(), host.bmcPort(), controller.address(), List.of(bmc));
         }
     }
 

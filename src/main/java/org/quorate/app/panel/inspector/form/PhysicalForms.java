@@ -84,7 +84,9 @@ final class PhysicalForms {
                         Field.of("amperes", "Rated current", Editors.optional(Codec.number(1, 100_000, "A"), "unknown"))),
                 section("Management interface",
                         Field.of("address", "Address", Editors.optionalText("unknown")),
-                        Field.of("port", "Network connection", managementPort())
+                        Field.of("sharedPort", "Shared host port", Editors.optional(Codec.number(1, 99, ""), "none"))
+                        .help("Number of the host's port that the BMC uses instead of its own cable"),
+                Field.of("port", "Network connection", managementPort())
                                 .help("Network, IP address and switch of the management interface"))));
     }
 

@@ -1,0 +1,59 @@
+package org.quorate.compose.consequences;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.quorate.compose.RemotePlatforms;
+import org.quorate.compose.addresses.UnitAddresses;
+import org.quorate.compose.drop.NeededType;
+import org.quorate.compose.naming.GeneratedValues;
+import org.quorate.compose.naming.Naming;
+import org.quorate.compose.services.AgentPaths;
+import org.quorate.model.Constraint;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
+
+/// Adds to an edit everything that follows from it. The window does this for each edit, so no editor has to.
+public final class Consequences {
+
+    private Consequences() {
+    }
+
+    /// Returns the edit with its consequences, for one design.
+    ///
+    /// @param isNew      whether an object cannot be deployed yet, so that the values derived from its name may change
+    /// @param shortForms adds what follows from the short forms of the design's file, such as a fence device for each host
+    public static Edit added(Edit edit, Design before, Predicate<ElementId> isNew, UnaryOperator<Edit> shortForms) {
+        Design edited = edit.apply(before);
+        Edit done = new Edit(edit.label(), edit.mergeKey(), _ -> edited, edit.assumed());
+        if (edited.topology() == before.topology()) {
+            return done;
+        }
+        Edit completed = changesAgent(before.topology(), edited.topology()) ? ofAgents(done) : done;
+        completed = completed.completed(RemotePlatforms::withoutEmptied).completed(SharedBmcPorts::follow);
+        completed = UnitAddresses.keptTogether(completed);
+        completed = Naming.keptDescriptive(completed, changedConstraints(before.topology(), edited.topology(), isNew));
+        Design followed = completed.apply(before);
+        Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, edit.assumed()).then(NewLinks.added(before, followed));
+        return shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew));
+    }
+
+    /// Adds only the type and paths that an agent needs. An edit that creates services from agent names needs this, and a copy does not.
+    public static Edit ofAgents(Edit edit) {
+        return edit.completed(NeededType::complete).completed(AgentPaths::complete);
+    }
+
+    private static boolean changesAgent(Topology before, Topology after) {
+        return after.all(Primitive.class)
+                .anyMatch(now -> !before.find(now.id(), Primitive.class).orElse(now).agent().equals(now.agent()));
+    }
+
+    private static List<ElementId> changedConstraints(Topology before, Topology after, Predicate<ElementId> isNew) {
+        return before.all(Constraint.class).filter(old -> !after.find(old.id()).equals(Optional.of(old))).map(Constraint::id)
+                .filter(isNew).toList();
+    }
+}

@@ -1,0 +1,5 @@
+/// The changes that follow from an edit, in the same step.
+@NullMarked
+package org.quorate.compose.consequences;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package org.quorate.compose.consequences;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.app.action.Command;
+import org.quorate.app.panel.status.DesignSteps;
+import org.quorate.app.panel.status.Destination;
+import org.quorate.compose.Verdict;
+import org.quorate.compose.addresses.Numbering;
+import org.quorate.compose.cabling.CablingSetup;
+import org.quorate.compose.drop.PaletteDrop;
+import org.quorate.compose.drop.PaletteItem;
+import org.quorate.compose.fencing.FencingSetup;
+import org.quorate.compose.naming.Naming;
+import org.quorate.designfile.DesignText;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
+
+class ConsequencesTest {
+
+    private static final String PLAN = """
+            quorate: 6
+            topology:
+              networks: [{name: ring0, purpose: cluster}, {name: ring1, purpose: cluster}]
+              switches: [{name: sw-1, networks: [ring0]}, {name: sw-2, networks: [ring1]}]
+              hosts:
+                - {name: a, controller: {address: 10.0.0.21, sharedPort: 1}, ports: [{network: ring0, through: sw-1}, {network: ring1, through: sw-2}]}
+                - {name: b, controller: {}, ports: [{network: ring0, through: sw-1}]}
+                - {name: gw1, ports: [{network: ring0, through: sw-1}]}
+                - {name: gw2, ports: [{network: ring1, through: sw-2}]}
+            cluster:
+              name: c
+              corosync: {links: [{number: 0, network: ring0}]}
+              nodes: [{node: a, addresses: [10.0.0.11]}, {node: b, addresses: [10.0.0.12]}]
+              resources:
+                - {primitive: gw1, agent: "ocf:pacemaker:remote", machine: gw1}
+                - {primitive: gw2, agent: "ocf:pacemaker:remote", machine: gw2}
+                - {primitive: fence-a, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.0.21, pcmk_host_list: a}}
+                - {primitive: fence-b, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: b}}
+            """;
+    private static final String IMPORTED = PLAN + "  properties: {dc-version: 2.1.5}\n";
+
+    private static Design read(String text) throws Exception {
+        return DesignText.parse("design.yaml", text).design();
+    }
+
+    private static Design commit(Design design, Edit edit) {
+        return Consequences.added(edit, design, _ -> false, UnaryOperator.identity()).apply(design);
+    }
+
+    private static Host host(Design design, String name) {
+        return design.topology().named(Host.class, name).orElseThrow();
+    }
+
+    private static Design withSecondRing(Design design) {
+        return commit(design, Edit.put("Connect", host(design, "b").withPorts(host(design, "a").ports())));
+    }
+
+    private static Design numbered(Design design) {
+        Numbering numbering = new Numbering(design, Facts.of(design.topology()));
+        return commit(design, numbering.sparingEdit(numbering.rows().stream().map(Numbering.Row::first).toList()));
+    }
+
+    private static Optional<String> parameter(Design design, String resource, String name) {
+        return design.topology().named(Primitive.class, resource).orElseThrow().parameter(name);
+    }
+
+    @Test
+    void aRingThatReachesAllNodesBecomesALinkWithAddresses() throws Exception {
+        Design design = withSecondRing(read(PLAN));
+
+        assertThat(design.topology().cluster().corosync().links()).hasSize(2);
+        assertThat(design.topology().all(ClusterNode.class).map(node -> node.addresses().getLast()))
+                .containsExactly("10.0.1.11", "10.0.1.12");
+    }
+
+    @Test
+    void anImportedClusterIsOnlyOfferedTheLink() throws Exception {
+        Design design = withSecondRing(read(IMPORTED));
+        Facts facts = Facts.of(design.topology());
+        CablingSetup dialog = new CablingSetup(design, facts, List.of());
+
+        assertThat(design.topology().cluster().corosync().links()).hasSize(1);
+        assertThat(DesignSteps.of(design, facts).cables().destination()).isEqualTo(new Destination.Run(Command.CABLE));
+        assertThat(dialog.result(dialog.proposal()).design().topology().cluster().corosync().links()).hasSize(2);
+    }
+
+    @Test
+    void addressesAreProposedForEachNetworkAndReachTheFenceDevices() throws Exception {
+        Design design = numbered(withSecondRing(read(PLAN)));
+
+        assertThat(parameter(design, "gw1", "server")).contains("10.0.0.61");
+        assertThat(parameter(design, "gw2", "server")).contains("10.0.1.61");
+        assertThat(parameter(design, "fence-b", "ip")).isPresent().isEqualTo(host(design, "b").controller().orElseThrow().address());
+    }
+
+    @Test
+    void anAddressOutsideTheNetworkOfItsHostIsReplaced() throws Exception {
+        Design wrong = read(PLAN.replace("{name: ring1, purpose: cluster}", "{name: ring1, purpose: cluster, subnet: 10.40.9.0/24}")
+                .replace("machine: gw2}", "machine: gw2, parameters: {server: 10.0.0.62}}"));
+
+        assertThat(parameter(numbered(wrong), "gw2", "server")).contains("10.40.9.61");
+    }
+
+    @Test
+    void theBmcAddressesOfAnImportedClusterAreAskedFor() throws Exception {
+        Design design = numbered(read(IMPORTED));
+
+        assertThat(new Numbering(design, Facts.of(design.topology())).lacking()).containsExactly(host(design, "b"));
+        assertThat(FencingSetup.proposed(design, Facts.of(design.topology())).result().changesDesign()).isFalse();
+    }
+
+    @Test
+    void aBmcFailsWithThePortThatItSharesButNotWithItsHost() throws Exception {
+        Design design = withSecondRing(read(PLAN));
+        Facts facts = Facts.of(design.topology());
+        ElementId host = host(design, "a").id();
+
+        assertThat(canFence(facts, Part.of(host))).isTrue();
+        assertThat(canFence(facts, Part.of(host), Part.port(host, 2))).isTrue();
+        assertThat(canFence(facts, Part.of(host), Part.port(host, 1))).isFalse();
+    }
+
+    private static boolean canFence(Facts facts, Part... failed) {
+        return facts.fenceAvailability().canFence(facts.nodes().find("a").orElseThrow(), List.of(facts.nodes().find("b").orElseThrow()),
+                facts.faultTree().outage(List.of(failed)));
+    }
+
+    @Test
+    void aBmcKeepsItsSharedPortWhenPortsAreMovedOrRemoved() throws Exception {
+        Design design = read(PLAN);
+        Host host = host(design, "a");
+
+        assertThat(host(commit(design, Edit.put("", host.withPorts(host.ports().reversed()))), "a").portSharedWithBmc()).contains(2);
+        assertThat(host(commit(design, Edit.put("", host.withPorts(host.ports().subList(1, 2)))), "a").portSharedWithBmc()).isEmpty();
+    }
+
+    @Test
+    void theLibvirtPathFollowsOnlyForANewGuestOfAnImportedCluster() throws Exception {
+        Design imported = read(IMPORTED);
+        Verdict drop =
+                PaletteDrop.of(imported, Facts.of(imported.topology()), PaletteItem.GUEST_NODE, Optional.of(host(imported, "a").id()));
+        Design design = commit(imported, ((Verdict.Offers) drop).best().edit());
+        ElementId vm = design.topology().all(VirtualMachine.class).findFirst().orElseThrow().id();
+        Edit renaming = ((Verdict.Offers) Naming.of(design, vm, "stock")).best().edit();
+        Edit ofNewGuest = Consequences.added(renaming, design, _ -> true, UnaryOperator.identity());
+
+        assertThat(parameter(ofNewGuest.apply(design), "vm-stock", "config")).contains("/etc/libvirt/qemu/stock.xml");
+        assertThat(ofNewGuest.assumed()).extracting(Assumed::value).containsExactly("vm-stock now uses /etc/libvirt/qemu/stock.xml");
+        assertThat(parameter(commit(design, renaming), "vm-stock", "config")).contains("/etc/libvirt/qemu/guest1.xml");
+    }
+}
