@@ -198,7 +198,7 @@ public final class NewMachine {
     /// The address stays unknown, because a guess can belong to another host.
     private static Optional<ManagementController> controller(Host like) {
         return like.controller().map(present -> new ManagementController(Optional.empty(),
-                present.port().map(port -> new Port(port.network(), port.through(), Optional.empty())), Optional.empty(), present.sharedPort()));
+                present.port().map(port -> new Port(port.network(), port.through(), Optional.empty())), Optional.empty()));
     }
 
     /// a port for each link whose network is known, through its switch where there is but one

@@ -28,7 +28,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
-class ConsequencesTest {
+class EditConsequencesTest {
 
     private static final String PLAN = """
             quorate: 6
@@ -36,8 +36,10 @@ class ConsequencesTest {
               networks: [{name: ring0, purpose: cluster}, {name: ring1, purpose: cluster}]
               switches: [{name: sw-1, networks: [ring0]}, {name: sw-2, networks: [ring1]}]
               hosts:
-                - {name: a, controller: {address: 10.0.0.21, sharedPort: 1}, ports: [{network: ring0, through: sw-1}, {network: ring1, through: sw-2}]}
-                - {name: b, controller: {}, ports: [{network: ring0, through: sw-1}]}
+                - name: a
+                  controller: {address: 10.0.0.21, sharedPort: 1}
+                  ports: [{network: ring0, through: sw-1}, {network: ring1, through: sw-2}]
+                - {name: b, controller: {sharedPort: 1}, ports: [{network: ring0, through: sw-1}]}
                 - {name: gw1, ports: [{network: ring0, through: sw-1}]}
                 - {name: gw2, ports: [{network: ring1, through: sw-2}]}
             cluster:
