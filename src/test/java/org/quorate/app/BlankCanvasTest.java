@@ -112,7 +112,6 @@ class BlankCanvasTest {
             user.clickOn("status-cables");
             user.click("Add cables");
             user.clickOn("status-fencing");
-            user.type(KeyCode.ENTER, "10.0.9.11", "10.0.9.12", "10.0.9.13", "10.0.9.14", "10.0.9.15");
             user.click("Apply");
 
             user.select("imapvm");

@@ -52,7 +52,7 @@ class ByKeyboardTest {
         wizard("assign ip", "Assign");
         window.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.P).write("set up fencing");
         push(KeyCode.ENTER);
-        new FencingUser(window).fillSeries("10.0.9.11").apply();
+        new FencingUser(window).apply();
         while (errors() > 0) {
             long before = errors();
             push(KeyCode.F8, KeyCode.RIGHT, KeyCode.A);

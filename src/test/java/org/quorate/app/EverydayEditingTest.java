@@ -127,7 +127,7 @@ class EverydayEditingTest {
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isTrue();
 
         Frames.after(window.lookup((Hyperlink link) -> link.getText().equals(Command.FENCE_ALL.text())).queryAs(Hyperlink.class)::fire);
-        new FencingUser(window).fillSeries("10.0.9.1").apply();
+        new FencingUser(window).apply();
         assertThat(window.finds("FEN-02")).isFalse();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isFalse();
     }
@@ -155,7 +155,7 @@ class EverydayEditingTest {
     void oneReasonAcceptsAllFindingsOfARule() throws Exception {
         run(Command.INSERT_RACK, Command.INSERT_CLUSTER_NODE, Command.SELECT_NONE, Command.INSERT_RACK, Command.INSERT_CLUSTER_NODE);
         run(Command.FENCE_ALL);
-        new FencingUser(window).fillSeries("10.0.9.1").apply();
+        new FencingUser(window).apply();
         run(Command.NEXT_PROBLEM);
         window.push(KeyCode.A);
         window.settle();

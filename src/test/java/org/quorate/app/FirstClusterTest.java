@@ -65,8 +65,8 @@ class FirstClusterTest {
         type("#parameter-ip .text-field", "10.0.0.200");
         answer(Command.NUMBER_ADDRESSES, "Assign");
         press(Command.FENCE_ALL);
-        new FencingUser(window).fillSeries("10.0.9.11").press("#fencing-add-sbd").apply();
-        actions += 3;
+        new FencingUser(window).press("#fencing-add-sbd").apply();
+        actions += 2;
         window.settle();
         assertThat(window.design().topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2",
                 "fence-remote1");

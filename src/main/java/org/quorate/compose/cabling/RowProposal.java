@@ -177,7 +177,8 @@ final class RowProposal {
         boolean hasBonds = topology.all(Host.class).anyMatch(host -> Ports.on(host, row.id()).size() > 1);
         boolean isRedundant = row.purpose() == Network.Purpose.MANAGEMENT ? separatesPdus(row)
                 : hasBonds || (!isCabled(row) && (row.network().bonded() || needsBonds(row)));
-        if (row.purpose() == Network.Purpose.MANAGEMENT && topology.all(Host.class).anyMatch(host -> host.portSharedWithBmc().isPresent())) {
+        if (row.purpose() == Network.Purpose.MANAGEMENT
+                && topology.all(Host.class).anyMatch(host -> host.portSharedWithBmc().isPresent())) {
             return row.withPattern(CablePattern.HOST_PORT);
         }
         if (isInEachRack(row)) {

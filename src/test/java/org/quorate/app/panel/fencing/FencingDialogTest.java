@@ -27,9 +27,14 @@ import org.quorate.model.Design;
 @ExtendWith(WindowExtension.class)
 class FencingDialogTest {
 
+    /// The dialog asks for the BMC addresses of an imported cluster, and proposes none.
+    private static Design imported() {
+        return Setups.rooms(3).property("dc-version", "2.1.5").design();
+    }
+
     @Test
     void missingValuesAreTypedInPlaceAndAppliedAsOneStep(TestWindow window) throws Exception {
-        window.open(Setups.rooms(3).design());
+        window.open(imported());
         Design before = window.design();
         window.openPanel("fencing");
         window.fire("#matrix-set-up");
@@ -62,7 +67,7 @@ class FencingDialogTest {
 
     @Test
     void aLinkContinuesTheFirstAddressAsASeries(TestWindow window) throws Exception {
-        window.open(Setups.rooms(3).design());
+        window.open(imported());
         window.run(Command.FENCE_ALL);
         FencingUser user = new FencingUser(window);
         assertThat(window.lookup("Continue the series").tryQuery()).isEmpty();

@@ -84,9 +84,7 @@ final class PhysicalForms {
                         Field.of("amperes", "Rated current", Editors.optional(Codec.number(1, 100_000, "A"), "unknown"))),
                 section("Management interface",
                         Field.of("address", "Address", Editors.optionalText("unknown")),
-                        Field.of("sharedPort", "Shared host port", Editors.optional(Codec.number(1, 99, ""), "none"))
-                        .help("Number of the host's port that the BMC uses instead of its own cable"),
-                Field.of("port", "Network connection", managementPort())
+                        Field.of("port", "Network connection", managementPort())
                                 .help("Network, IP address and switch of the management interface"))));
     }
 
@@ -227,6 +225,8 @@ final class PhysicalForms {
         return Form.of(ManagementController.class,
                 Field.of("address", "Address", Editors.optionalText("unknown")),
                 Field.of("power", "Power source", Controls.reference("same as the host", Pdu.class, PowerFeed.class)),
+                Field.of("sharedPort", "Shared host port", Editors.optional(Codec.number(1, 99, ""), "none"))
+                        .help("Number of the host's port that the BMC uses instead of its own cable"),
                 Field.of("port", "Network connection", managementPort())
                                 .help("Network, IP address and switch of the management interface"));
     }
