@@ -17,6 +17,7 @@ import org.quorate.app.dialog.finder.Synonyms;
 import org.quorate.app.mode.lesson.LessonsMenu;
 import org.quorate.app.panel.palette.QuickAdd;
 import org.quorate.app.panel.problems.RulePageView;
+import org.quorate.app.view.goals.ClusterGoal;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
 import org.quorate.model.ElementId;
@@ -62,7 +63,8 @@ record SearchTargets(WindowParts parts, Consumer<LessonFolder> openLesson) {
     }
 
     private Stream<Entry> fieldsAndLessons() {
-        Stream<Entry> fields = Stream.of(InspectorField.values()).filter(_ -> isEnabled(Command.PROPERTIES))
+        Stream<Entry> fields = Stream.of(InspectorField.values())
+                .filter(field -> isEnabled(isGoal(field) ? Command.VIEW_GOALS : Command.PROPERTIES))
                 .flatMap(field -> field(field).stream());
         return Stream.concat(fields, Lessons.all().stream().map(this::lesson));
     }
@@ -93,7 +95,11 @@ record SearchTargets(WindowParts parts, Consumer<LessonFolder> openLesson) {
             parts.work().selection().set(selection);
             parts.area().focusField(field.component());
         };
-        return new Entry(field.title() + owner, "Inspector", Synonyms.of(field), "mdi2t-tune", open, open);
+        return new Entry(field.title() + owner, isGoal(field) ? "Goals" : "Inspector", Synonyms.of(field), "mdi2t-tune", open, open);
+    }
+
+    private static boolean isGoal(InspectorField field) {
+        return ClusterGoal.of(field.component()).isPresent();
     }
 
     private Entry lesson(LessonFolder folder) {

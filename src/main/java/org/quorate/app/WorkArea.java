@@ -3,6 +3,7 @@ package org.quorate.app;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.LinkPick;
 import org.quorate.app.view.cluster.ClusterView;
+import org.quorate.app.view.goals.ClusterGoal;
 import org.quorate.app.view.goals.GoalNavigation;
 import org.quorate.app.view.goals.GoalsView;
 import org.quorate.app.view.goals.remedy.RemedyPane;
@@ -235,7 +237,14 @@ final class WorkArea {
         panels.problems().open(finding);
     }
 
+    /// Opens a field where it is edited: a goal in the Goals view, anything else in the inspector.
     void focusField(String component) {
+        Optional<ClusterGoal> goal = ClusterGoal.of(component);
+        if (goal.isPresent()) {
+            work.actions().run(goals.command());
+            goals.edit(goal.get());
+            return;
+        }
         frame.reveal(panels.inspector());
         panels.inspector().focus(component);
     }

@@ -36,11 +36,11 @@ public record GoalEdits(Facts facts) {
     }
 
     /// Sets the intentions that feed the verdict, and keeps the others.
-    public static Edit intend(Optional<Integer> survive, Optional<Integer> failOver, boolean siteFailOver) {
+    public static Edit intend(Optional<Integer> survive, Optional<Integer> failOver, boolean liveMigration, boolean siteFailOver) {
         return Edit.of("Edit cluster-wide goals", design -> {
             Topology topology = design.topology();
             Intentions old = topology.intentions();
-            Intentions edited = new Intentions(survive, failOver, old.liveMigration(), siteFailOver, old.guestMemory(), old.guestCpus(),
+            Intentions edited = new Intentions(survive, failOver, liveMigration, siteFailOver, old.guestMemory(), old.guestCpus(),
                     old.headroomNodes(), old.headroomRacks());
             return edited.equals(old) ? design
                     : design.withTopology(new Topology(topology.elements(), topology.cluster(), edited, topology.ownAgents()));

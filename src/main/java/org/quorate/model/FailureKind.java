@@ -29,6 +29,10 @@ public enum FailureKind {
     }
 
     public String label() {
-        return name().charAt(0) + word().substring(1).replace('-', ' ');
+        return switch (this) {
+            case HOST -> "Any host";
+            case NODES -> "Cluster nodes";
+            default -> name().charAt(0) + word().substring(1).replace('-', ' ');
+        };
     }
 }

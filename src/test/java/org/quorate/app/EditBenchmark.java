@@ -84,7 +84,7 @@ public final class EditBenchmark extends WindowBenchmark {
     }
 
     private static Design withHostAndRackGoals(Design design) {
-        return GoalEdits.intend(Optional.empty(), Optional.empty(), false).apply(design).withScenarios(List.of())
+        return GoalEdits.intend(Optional.empty(), Optional.empty(), false, false).apply(design).withScenarios(List.of())
                 .withGoals(List.of(new ServiceGoal(List.of(), List.of(FailureKind.HOST, FailureKind.RACK), Optional.empty())));
     }
 

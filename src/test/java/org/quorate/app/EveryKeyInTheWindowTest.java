@@ -230,6 +230,24 @@ class EveryKeyInTheWindowTest {
                 "#goal-keeps-data");
         answerGoalDialog(window, "#goals-edit", "Save", "", "#goal-others");
         answerGoalDialog(window, "#goals-edit", "Remove goal", "");
+        for (String number : List.of("", "1", "2", "")) {
+            answerClusterGoals(window, number);
+        }
+    }
+
+    private static void answerClusterGoals(TestWindow window, String number) {
+        window.dialogs().forget();
+        window.dialogs().willAnswer("Save");
+        window.dialogs().willFill(form -> {
+            Stream.of("#goal-nodes", "#goal-failover").forEach(id -> ((TextField) form.lookup(id)).setText(number));
+            Stream.of("#goal-live-migration", "#goal-site").forEach(id -> ((CheckBox) form.lookup(id)).fire());
+        });
+        MenuButton menu = window.lookup("#goals-edit").query();
+        Frames.after(() -> {
+            menu.show();
+            menu.hide();
+            menu.getItems().getLast().fire();
+        });
     }
 
     private static void answerGoalDialog(TestWindow window, String button, String verb, String number, String... boxes) {

@@ -77,6 +77,7 @@ class EverydayEditingTest {
     void savingTakesWhatIsBeingTyped() throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.settle();
+        window.unfold("#field-author");
         type("#field-author .text-field", "Typed");
         window.run(Command.SAVE);
         assertThat(TestWindow.read(file).info().author()).isEqualTo("Typed");

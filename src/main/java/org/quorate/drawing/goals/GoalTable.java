@@ -29,7 +29,8 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public static final String CORNER = "Service and goal";
     public static final String DATA_LOSS = "may lose data";
     public static final String MANUAL = "manual step";
-    public static final String NOTE = "Each cell shows the worst failure of its kind. Plain cells are not required by a goal";
+    public static final String NOTE =
+            "Each cell shows the worst failure of its kind; “+ ?” adds an unknown time. Plain cells are not required by a goal";
 
     private static final Box PENDING = Box.plain(new Entry("…", ""));
 

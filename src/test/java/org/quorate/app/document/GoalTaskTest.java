@@ -34,7 +34,7 @@ class GoalTaskTest {
 
     private final Deque<Runnable> jobs = new ArrayDeque<>();
     private final ServiceGoal goal = new ServiceGoal(List.of(), List.of(FailureKind.NETWORK), Optional.empty());
-    private final Design design = GoalEdits.intend(Optional.empty(), Optional.empty(), false).then(GoalEdits.add(goal))
+    private final Design design = GoalEdits.intend(Optional.empty(), Optional.empty(), false, false).then(GoalEdits.add(goal))
             .apply(TestWindow.read(Path.of("src/test/resources/paths/san-one-switch.yaml")));
     private final DesignSession session = new DesignSession(design, InstantSource.system());
     private final Checker checker = new Checker(Rules.standard());

@@ -40,6 +40,6 @@ class GoalTableTest {
         GoalTable table = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, kinds), facts);
 
         assertThat(kinds).map(kind -> table.spoken(table.quorumLine(), table.kinds().indexOf(kind)))
-                .containsExactly("Quorum, Host: Kept, if all nodes run", "Quorum, Rack: Kept");
+                .containsExactly("Quorum, Any host: Kept, if all nodes run", "Quorum, Rack: Kept");
     }
 }

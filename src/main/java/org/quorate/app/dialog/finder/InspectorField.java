@@ -8,17 +8,31 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 
-/// Fields of the inspector that "Find or run" can open.
+/// Fields of the inspector and of the Goals view that "Find or run" can open.
 public enum InspectorField {
     CLUSTER_PROPERTIES("Cluster properties", "properties"),
     RESOURCE_DEFAULTS("Resource defaults", "resourceDefaults"),
     OPERATION_DEFAULTS("Operation defaults", "operationDefaults"),
     COROSYNC_LINKS("Corosync links", "links"),
     SBD("SBD", "sbd"),
+    PACEMAKER_VERSION("Pacemaker version", "pacemaker"),
+    AUTHOR("Author, revision and notes", "author"),
+    OUTSIDE_TASKS("To do outside the cluster", "listedTasks"),
+    ACCEPTED_FINDINGS("Accepted findings", "waivers"),
+    NODE_FAILURES("Simultaneous node failures", "survive"),
     FAILOVER_TIME("Failover time", "failOver"),
+    LIVE_MIGRATION("Live migration", "liveMigration"),
+    SITE_FAILOVER("Site failover", "siteFailOver"),
+    PORTS("Ports", "ports", Machine.class::isInstance),
+    POWER_SUPPLIES("Power supplies", "supplies", Host.class::isInstance),
+    WATCHDOG_DEVICE("Watchdog device", "watchdog", Host.class::isInstance),
+    CORES_AND_MEMORY("CPU cores and memory", "cores", Machine.class::isInstance),
+    INTERFACES("Interfaces and host names", "interfaces", Machine.class::isInstance),
+    COROSYNC_ADDRESSES("Corosync addresses", "addresses", ClusterNode.class::isInstance),
     BMC("BMC", "controller", Host.class::isInstance),
     NODE_ATTRIBUTES("Node attributes", "attributes", ClusterNode.class::isInstance),
     CAPACITY("Capacity", "utilization", ClusterNode.class::isInstance),

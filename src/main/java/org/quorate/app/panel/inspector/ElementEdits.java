@@ -20,6 +20,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Info;
+import org.quorate.model.Intentions;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
@@ -96,7 +97,7 @@ final class ElementEdits {
         if (!before.info().equals(after.info())) {
             return what(forms.of(Info.class), before.info(), after.info());
         } else if (!old.intentions().equals(now.intentions())) {
-            return "availability goals";
+            return what(forms.of(Intentions.class), old.intentions(), now.intentions());
         }
         return old.cluster().equals(now.cluster()) ? what(forms.design(), before, after) : what(forms.of(Cluster.class), old.cluster(), now.cluster());
     }

@@ -22,7 +22,7 @@ final class ElementForm<R extends Record> {
         this.form = form;
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
-        editor = RecordEditor.of(form).create(context.editing(ids),
+        editor = RecordEditor.foldingEmpty(form).create(context.editing(ids),
                 change -> session.commit(ElementEdits.of(form, present(), change, session.design())));
         editor.node().getStyleClass().add("element-form");
         show();

@@ -52,7 +52,7 @@ final class InspectorHead extends HBox {
     }
 
     void show(Design design) {
-        present(Kind.NOTE, design.info().title().isEmpty() ? "This design" : design.info().title(), "Design and cluster properties (nothing selected)");
+        present(Kind.NOTE, design.info().title().isEmpty() ? "This design" : design.info().title(), "Design and cluster properties");
     }
 
     /// Several: `4 fence devices`, `fence_ipmilan, all of them`

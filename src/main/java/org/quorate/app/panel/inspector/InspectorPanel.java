@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,8 +16,6 @@ import javafx.beans.binding.Bindings;
 import javafx.event.ActionEvent;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.Parent;
-import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextInputControl;
@@ -39,12 +36,11 @@ import org.quorate.app.panel.explain.WhyQuestion;
 import org.quorate.app.panel.explain.WhySection;
 import org.quorate.app.panel.fencing.FencingSummary;
 import org.quorate.app.panel.inspector.editor.Editor;
+import org.quorate.app.panel.inspector.editor.Field;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.editor.FormContext;
 import org.quorate.app.panel.inspector.editor.RecordEditor;
-import org.quorate.app.panel.inspector.editor.RowEditor;
-import org.quorate.app.panel.inspector.editor.TextEditor;
 import org.quorate.app.panel.inspector.form.Forms;
 import org.quorate.app.panel.inspector.node.NodeSections;
 import org.quorate.app.panel.inspector.parameter.LiveAgents;
@@ -63,7 +59,6 @@ import org.quorate.compose.services.ResourceType;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -72,6 +67,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
+import org.quorate.model.Switch;
 import org.quorate.model.edit.References;
 import org.quorate.rules.CheckResult;
 
@@ -80,7 +76,7 @@ public final class InspectorPanel implements Panel {
 
     /// the components whose sections stay folded or open when the selection changes
     private static final Set<String> REMEMBERED = Set.of("instanceAttributes", "operationSet", "metaAttributes", "utilization",
-            "corosync", "sbd", "scenarios");
+            "corosync", "sbd", "scenarios", "controller", "listedTasks");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
     /// A larger selection gets no row per object; the Table view shows those.
@@ -89,7 +85,7 @@ public final class InspectorPanel implements Panel {
     private final DesignSession session;
     private final Selection selection;
     private final Derived<?, CheckResult> check;
-    private final Consumer<ElementId> go;
+    private final RelatedSections related;
     private final Lazy<Forms> forms = new Lazy<>(Forms::new);
     private final FormContext context;
     private final LiveAgents agents;
@@ -104,6 +100,8 @@ public final class InspectorPanel implements Panel {
     private final RoleField role;
     /// name, role and agent
     private final VBox identity = new VBox();
+    /// fencing, and the impact of a failure
+    private final VBox summary = new VBox();
     private final VBox parameters = new VBox();
     private final VBox body = new VBox();
     /// everything that can be edited
@@ -129,7 +127,7 @@ public final class InspectorPanel implements Panel {
         this.session = session;
         this.selection = selection;
         this.check = check;
-        this.go = go;
+        related = new RelatedSections(session, go);
         show = WhenVisible.by(scroll, this::refresh);
         agents = new LiveAgents(InstalledAgents.ofThisMachine(), tasks.background(), tasks.foreground(), show);
         WhenVisible.by(scroll, agents::list).run();
@@ -143,8 +141,8 @@ public final class InspectorPanel implements Panel {
         dependsOn = new DependsOnSection(tasks, actions, highlight, goals);
         Region slack = new Region();
         role = new RoleField(session, selection);
-        fields.getChildren().addAll(identity, resources.typeNode(), parameters, resources.node(), body);
-        scroll.setContent(new VBox(head, locks, new VBox(slack, fields), fencing, dependsOn.node(), explanation.node(), explanations));
+        fields.getChildren().addAll(identity, fencing, summary, resources.typeNode(), parameters, resources.node(), body);
+        scroll.setContent(new VBox(head, locks, new VBox(slack, fields), dependsOn.node(), explanation.node(), explanations));
         anchor = new ScrollAnchor(scroll, slack);
         findings = new FindingsBar(remedy, why);
         content = new VBox(scroll, findings);
@@ -153,8 +151,9 @@ public final class InspectorPanel implements Panel {
         scroll.setFitToWidth(true);
         scroll.getContent().getStyleClass().add("inspector");
         identity.getStyleClass().add("inspector-identity");
-        List.of(fields, parameters, body, explanations).forEach(box -> box.getStyleClass().add("inspector-body"));
+        List.of(fields, summary, parameters, body, explanations).forEach(box -> box.getStyleClass().add("inspector-body"));
         List.of(identity, parameters, body).forEach(box -> box.managedProperty().bind(Bindings.isNotEmpty(box.getChildren())));
+        summary.managedProperty().bind(nodeSections.managedProperty().and(Bindings.isNotEmpty(summary.getChildren())));
         fields.addEventHandler(ActionEvent.ACTION, this::rememberFold);
         lock.setId("inspector-lock");
         lock.setGraphic(new FontIcon("mdi2l-lock-outline"));
@@ -219,52 +218,12 @@ public final class InspectorPanel implements Panel {
     ///
     /// @param component of a record, or the name of a parameter or an option
     public void focus(String component) {
-        FoldingSection.attachBodies(fields);
-        scroll.applyCss();
-        Optional<Node> row = RowEditor.unfoldWith(fields, component);
-        scroll.applyCss();
-        scroll.layout();
-        Optional<Node> field = Optional.ofNullable(resources.node().lookup("#" + component))
-                .or(() -> Optional.ofNullable(resources.typeNode().lookup("#" + component))).or(() -> Stream.of("#field-" + component, "#parameter-" + component, "#option-" + component, "#field-instanceAttributes", "#field-name")
-                .map(row.orElse(fields)::lookup).filter(Objects::nonNull).findFirst());
-        field.ifPresent(this::scrollTo);
-        // what is missing, else what can be typed into; never the heading of a section, which Enter would fold
-        Node first = field.stream().flatMap(InspectorPanel::controls).filter(control -> !control.getStyleClass().contains("section-heading"))
-                .min(Comparator.comparingInt(control -> control instanceof TextInputControl text ? TextEditor.isMissing(text) ? 0 : 1 : 2))
-                .orElse(scroll);
-        first.requestFocus();
-        if (first instanceof TextInputControl input) {
-            input.end();
-        }
-    }
-
-    private static Stream<Node> controls(Node node) {
-        if (!node.isVisible() || node.isDisabled()) {
-            return Stream.empty();
-        }
-        return node.isFocusTraversable() ? Stream.of(node)
-                : node instanceof Parent parent ? parent.getChildrenUnmodifiable().stream().flatMap(InspectorPanel::controls) : Stream.empty();
-    }
-
-    /// To the middle, unless it is in view at the start.
-    private void scrollTo(Node field) {
-        FoldingSection.reveal(field);
-        scroll.applyCss();
-        scroll.layout();
-        double top = scroll.getContent().sceneToLocal(field.localToScene(0, 0)).getY();
-        double seen = scroll.getViewportBounds().getHeight();
-        double hidden = scroll.getContent().getLayoutBounds().getHeight() - seen;
-        scroll.setVvalue(hidden <= 0 ? 0 : Math.clamp((top - seen / 2) / hidden, 0, 1));
+        new FieldFocus(scroll, fields, resources).focus(component);
     }
 
     /// Puts the cursor into the first field that is empty and must not be, if there is one.
     public void focusNeeded() {
-        FoldingSection.attachBodies(fields);
-        fields.applyCss();
-        fields.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(field -> {
-            scrollTo(field);
-            field.requestFocus();
-        });
+        new FieldFocus(scroll, fields, resources).focusNeeded();
     }
 
     private void refresh() {
@@ -276,7 +235,7 @@ public final class InspectorPanel implements Panel {
         dependsOn.show(elements, session.facts());
         explanation.show(WhyQuestion.resourceOf(elements, session.facts())
                 .map(resource -> new WhyQuestion(resource, session.meaning(), Optional.empty())));
-        fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());
+        fencing.show(elements.size() == 1 ? List.of() : elements, session.facts());
         List<Object> wanted = new ArrayList<>();
         Stream.concat(elements.stream(), parts.stream()).forEach(element -> wanted.add(List.of(element.id(), element.getClass())));
         if (!wanted.equals(built) || shows.isEmpty()) {
@@ -290,7 +249,7 @@ public final class InspectorPanel implements Panel {
     }
 
     private void build(List<Element> elements, List<Element> parts) {
-        List.of(identity, parameters, body, explanations).forEach(box -> box.getChildren().clear());
+        List.of(identity, summary, parameters, body, explanations).forEach(box -> box.getChildren().clear());
         shows = new ArrayList<>();
         if (elements.isEmpty()) {
             buildDesign();
@@ -305,7 +264,7 @@ public final class InspectorPanel implements Panel {
             buildForms(elements, parts);
             if (elements.size() == 1) {
                 buildNodeSections(elements.getFirst());
-                buildMentions(elements.getFirst());
+                buildRelated(elements.getFirst(), parts);
             } else if (elements.size() <= MOST_LISTED) {
                 buildSelected(elements);
             }
@@ -317,9 +276,25 @@ public final class InspectorPanel implements Panel {
     }
 
     private void buildNodeSections(Element element) {
-        explanations.getChildren().add(nodeSections);
+        summary.getChildren().add(nodeSections);
+        explanations.getChildren().add(nodeSections.connections());
         shows.add(() -> nodeSections.show(element.id()));
         nodeSections.show(element.id());
+    }
+
+    private void buildRelated(Element element, List<Element> parts) {
+        if (element instanceof Switch) {
+            add(parameters, related.pluggedInto(element.id()));
+        }
+        RelatedSections.Listing mentions = related.mentions(element.id());
+        mentions.section().fold(resources.node().isVisible() || !parts.isEmpty());
+        add(explanations, mentions);
+    }
+
+    private void add(VBox box, RelatedSections.Listing listing) {
+        shows.add(listing.refresh());
+        listing.refresh().run();
+        box.getChildren().add(listing.section());
     }
 
     private void rememberFold(ActionEvent event) {
@@ -407,15 +382,29 @@ public final class InspectorPanel implements Panel {
         if (elements.size() == 1) {
             buildRole(elements.getFirst());
         }
+        Optional<Region> machineForm = elements.getFirst() instanceof Machine ? Optional.of((Region) body.getChildren().getFirst()) : Optional.empty();
         for (Element part : parts) {
+            Form<?> form = formOf(part).asPart();
             body.getChildren().add(partTitle(part));
-            addSections(formOf(part).asPart(), List.of(part));
+            addSections(machineForm.isPresent() ? joinSections(form, part, machineForm.get()) : form, List.of(part));
         }
         if (needsPlatformField(elements, parts)) {
             PlatformField platform = new PlatformField(forms.get().of(RemoteNodeEntry.class), elements.getFirst().id(), context, session);
             shows.add(platform::show);
             body.getChildren().add(platform.node());
         }
+    }
+
+    /// Moves a part's sections into those of the same title in the form of its host or VM, and returns the others.
+    private <R extends Record> Form<R> joinSections(Form<R> form, Element part, Region machineForm) {
+        List<Form.Section> rest = new ArrayList<>();
+        for (Form.Section section : form.sections()) {
+            Form<R> fieldsOnly = Form.of(form.type(), section.fields().toArray(Field[]::new));
+            if (!FoldingSection.extend(machineForm, section.title(), () -> shown(fieldsOnly, List.of(part)))) {
+                rest.add(section);
+            }
+        }
+        return new Form<>(form.type(), rest);
     }
 
     private static boolean needsPlatformField(List<Element> elements, List<Element> parts) {
@@ -435,10 +424,14 @@ public final class InspectorPanel implements Panel {
 
     private void add(VBox box, Form<?> form, List<Element> elements) {
         if (!form.sections().isEmpty()) {
-            ElementForm<?> shown = ElementForm.of(form, elements, context, session);
-            shows.add(shown::show);
-            box.getChildren().add(shown.node());
+            box.getChildren().add(shown(form, elements));
         }
+    }
+
+    private Region shown(Form<?> form, List<Element> elements) {
+        ElementForm<?> shown = ElementForm.of(form, elements, context, session);
+        shows.add(shown::show);
+        return shown.node();
     }
 
     private void buildRole(Element element) {
@@ -460,27 +453,6 @@ public final class InspectorPanel implements Panel {
         shows.add(showName);
         showName.run();
         return title;
-    }
-
-    private void buildMentions(Element element) {
-        VBox rows = new VBox();
-        rows.getStyleClass().add("form-rows");
-        Runnable show = () -> rows.getChildren().setAll(session.design().topology().find(element.id()).stream()
-                .flatMap(present -> Related.mentions(present, session.facts()).stream()).map(this::mention).toList());
-        shows.add(show);
-        show.run();
-        if (!rows.getChildren().isEmpty()) {
-            FoldingSection section = new FoldingSection("Objects that refer to this one", rows);
-            explanations.getChildren().add(resources.node().isVisible() ? section.folded() : section);
-        }
-    }
-
-    private HBox mention(Element element) {
-        Kind kind = Kinds.of(element, session.facts());
-        Hyperlink link = new Hyperlink(element.name(), Kinds.icon(kind, 16));
-        link.setMnemonicParsing(false);
-        link.setOnAction(event -> go.accept(element.id()));
-        return new HBox(link);
     }
 
     private void showHead(List<Element> elements) {

@@ -25,6 +25,7 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
         ADDRESSES("Assign IP addresses…"),
         QUORUM_DEVICE("Edit quorum device"),
         GOALS("Answer in Goals"),
+        CLUSTER_GOALS("Edit cluster-wide goals…"),
         HOSTS("Edit hosts");
 
         private final String words;
@@ -38,7 +39,7 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
         }
     }
 
-    /// The component whose field in the inspector tells it.
+    /// The component whose field specifies it.
     String field() {
         return switch (missing) {
             case SURVIVAL_GOAL -> "survive";
@@ -65,7 +66,8 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
             case FILE, CLUSTER_PARTS -> Place.FILE;
             case ADDRESSES -> Place.ADDRESSES;
             case QNETD_LOCATION -> Place.QUORUM_DEVICE;
-            case SURVIVAL_GOAL, LINK_NETWORKS, TRANSPORT, SBD_DEVICE, SBD_MSGWAIT, SBD_HEADER, SBD_WATCHDOG_TIMEOUT -> Place.DESIGN;
+            case SURVIVAL_GOAL -> Place.CLUSTER_GOALS;
+            case LINK_NETWORKS, TRANSPORT, SBD_DEVICE, SBD_MSGWAIT, SBD_HEADER, SBD_WATCHDOG_TIMEOUT -> Place.DESIGN;
             default -> Place.HOSTS;
         };
     }

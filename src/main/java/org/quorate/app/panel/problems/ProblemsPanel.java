@@ -223,7 +223,7 @@ public final class ProblemsPanel implements Panel {
             case GOALS -> goalData.run();
             case FILE -> actions.run(Command.IMPORT_INTO);
             case ADDRESSES -> actions.run(Command.NUMBER_ADDRESSES);
-            case DESIGN -> edit(List.of(), fact);
+            case DESIGN, CLUSTER_GOALS -> edit(List.of(), fact);
             case QUORUM_DEVICE -> edit(session.design().topology().all(QuorumDevice.class).map(QuorumDevice::id).toList(), fact);
             case HOSTS -> editHosts(fact);
         }

@@ -1,7 +1,9 @@
 package org.quorate.app.view.goals;
 
+import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -54,6 +56,16 @@ final class GoalControls {
         link.setMinWidth(Region.USE_PREF_SIZE);
         link.setAccessibleHelp(text.getText());
         return new HBox(10, text, link);
+    }
+
+    /// Returns the first control of a form that Tab reaches.
+    static Optional<Node> firstInput(Node form) {
+        if (form.isFocusTraversable()) {
+            return Optional.of(form);
+        }
+        return form instanceof Parent parent
+                ? parent.getChildrenUnmodifiable().stream().filter(Node::isVisible).flatMap(child -> firstInput(child).stream()).findFirst()
+                : Optional.empty();
     }
 
     static ScrollPane scrolling(Node content) {

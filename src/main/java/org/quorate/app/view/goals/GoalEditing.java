@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import javafx.application.Platform;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -52,13 +53,22 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
     }
 
     void editIntentions() {
+        editIntentions(ClusterGoal.SURVIVE);
+    }
+
+    /// @param first the field that gets the focus
+    void editIntentions(ClusterGoal first) {
         Intentions old = session.design().topology().intentions();
-        NumberField nodes = new NumberField("goal-nodes", "Simultaneous node failures to survive", "not set", Codec.number(0, 1000, ""),
-                old.survive());
-        NumberField time = new NumberField("goal-failover", "Longest failover in seconds", "no limit", Quantities.SECONDS, old.failOver());
-        CheckBox site = GoalControls.box("goal-site", "Survive the loss of a site", old.siteFailOver());
-        VBox form = new VBox(8, Labels.wrapped("These apply to all services. Missing one is a warning.", "muted"), nodes, time, site);
-        ask("Edit cluster-wide goals", form, List.of(SAVE, CANCEL), _ -> GoalEdits.intend(nodes.value(), time.value(), site.isSelected()));
+        NumberField nodes = new NumberField(ClusterGoal.SURVIVE.id(), "Cluster nodes that may fail at once", "not set",
+                Codec.number(0, 1000, ""), old.survive());
+        NumberField time =
+                new NumberField(ClusterGoal.FAILOVER.id(), "Longest failover in seconds", "no limit", Quantities.SECONDS, old.failOver());
+        CheckBox live = GoalControls.box(ClusterGoal.LIVE_MIGRATION.id(), "Migrate VMs live", old.liveMigration());
+        CheckBox site = GoalControls.box(ClusterGoal.SITE_FAILOVER.id(), "Survive the loss of a site", old.siteFailOver());
+        VBox form = new VBox(8, Labels.wrapped("These apply to all services. Missing one is a warning.", "muted"), nodes, time, live, site);
+        Platform.runLater(form.lookup("#" + first.id())::requestFocus);
+        ask("Edit cluster-wide goals", form, List.of(SAVE, CANCEL),
+                _ -> GoalEdits.intend(nodes.value(), time.value(), live.isSelected(), site.isSelected()));
     }
 
     boolean isRequired(GoalRow row, FailureKind kind) {

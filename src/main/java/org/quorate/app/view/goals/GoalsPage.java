@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import javafx.animation.PauseTransition;
+import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -48,6 +49,8 @@ final class GoalsPage extends BorderPane {
     private boolean isChosen;
     /// Whether the side panel lists the missing data of all goals instead of the current cell.
     private boolean isAsking;
+    /// Whether an answer took the focus from the side panel, which gets it back with the next questions.
+    private boolean wasAnswering;
 
     GoalsPage(GoalTask task, GoalEditing editing, GoalNavigation navigation, GoalDetails details) {
         this.task = task;
@@ -147,6 +150,7 @@ final class GoalsPage extends BorderPane {
             shown = Optional.empty();
             details.stop();
             if (getScene() != null && WindowFrame.isWithin(getScene().getFocusOwner(), details)) {
+                wasAnswering = isAsking;
                 requestFocus();
             }
         } else if (!result.equals(shown)) {
@@ -221,7 +225,11 @@ final class GoalsPage extends BorderPane {
         Optional<GoalMatrix> matrix = shown.map(result -> result.overview().matrix());
         isAsking = isAsking && matrix.map(details::hasMissingData).orElse(true);
         if (isAsking && matrix.isPresent()) {
+            boolean resumes = (wasAnswering && grid.isFocused()) || details.isFocusWithin();
             details.showMissingData(matrix.get());
+            if (resumes) {
+                focusFirstQuestion();
+            }
         } else if (column.isEmpty()) {
             details.showText("Simulating failures…", "");
         } else if (row().isPresent()) {
@@ -231,6 +239,12 @@ final class GoalsPage extends BorderPane {
         } else {
             details.showFencing(column.get());
         }
+        wasAnswering = false;
+    }
+
+    private void focusFirstQuestion() {
+        details.applyCss();
+        Optional.ofNullable(details.lookup(".goal-answer > .form")).flatMap(GoalControls::firstInput).ifPresent(Node::requestFocus);
     }
 
     private void toggle() {

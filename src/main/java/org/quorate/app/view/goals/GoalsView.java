@@ -69,6 +69,11 @@ public final class GoalsView implements DesignView {
         editing.add();
     }
 
+    /// Opens the form of the cluster-wide goals at a field.
+    public void edit(ClusterGoal goal) {
+        editing.editIntentions(goal);
+    }
+
     /// Lists the conditions and the missing data of all goals in the side panel.
     public void askForMissingData() {
         page.askForMissingData();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.assertj.core.api.SoftAssertions;
@@ -16,6 +17,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.view.goals.ClusterGoal;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 import org.quorate.rules.Rules;
@@ -93,12 +95,25 @@ class SynonymsTest {
     void everyFieldOpensInTheInspector(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         for (InspectorField field : InspectorField.values()) {
+            if (ClusterGoal.of(field.component()).isPresent()) {
+                continue;
+            }
             choose(window, field.title() + " inspector");
 
             Stream<String> focused = Stream.iterate(window.stage().getScene().getFocusOwner(), node -> node != null, Node::getParent)
                     .map(Node::getId);
             assertThat(focused).as(field.title()).containsAnyOf("field-" + field.component(), field.component());
         }
+    }
+
+    @Test
+    void aGoalOpensInTheGoalsView(TestWindow window) {
+        window.dialogs().willFill(form -> ((CheckBox) form.lookup("#goal-live-migration")).fire());
+        window.dialogs().willAnswer("Save");
+        choose(window, "Live migration goals");
+
+        assertThat(window.lookup("#goal-grid").tryQuery()).isPresent();
+        assertThat(window.design().topology().intentions().liveMigration()).isTrue();
     }
 
     @Test

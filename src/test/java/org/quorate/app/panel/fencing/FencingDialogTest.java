@@ -85,7 +85,8 @@ class FencingDialogTest {
         window.open(Setups.fenced());
         Design before = window.design();
         window.select(Designs.id("host2"));
-        window.fire("#inspector-set-up-fencing");
+        window.settle();
+        window.fire("#node-set-up-fencing");
         FencingUser user = new FencingUser(window).press("#fencing-selected");
         assertThat(user.grid().table().setup().nodes()).extracting(Node::name).containsExactly("node2");
         user.press("#fencing-all");

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
+import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
@@ -20,6 +25,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Switch;
 
 /// The fields of what is selected.
 @ExtendWith(WindowExtension.class)
@@ -32,6 +38,7 @@ class InspectorPanelTest {
         window.open(TestWindow.threeNodes());
         Host host = window.design().topology().all(Host.class).findFirst().orElseThrow();
         window.select(host.id());
+        window.unfold("#field-memory");
         TextField memory = window.lookup("#field-memory .text-field").queryAs(TextField.class);
         window.enter(memory, "many");
         assertThat(memory.getPseudoClassStates()).contains(REFUSED);
@@ -64,6 +71,7 @@ class InspectorPanelTest {
         Design before = window.design();
         for (String selected : List.of("dune", "resource.vm-elm")) {
             window.select(ElementId.of(selected));
+            window.unfold("#field-platform");
             window.enter(window.lookup("#field-platform .text-field").queryAs(TextField.class), "Debian 13");
             assertThat(window.design().topology().all(RemoteNodeEntry.class)).singleElement()
                     .matches(entry -> selected.endsWith(entry.name()) && entry.platform().equals(Optional.of("Debian 13")));
@@ -76,6 +84,7 @@ class InspectorPanelTest {
     @Test
     void aStepIsCalledAfterTheFieldOfTheDesign(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.unfold("#field-revision");
         window.enter(window.lookup("#field-revision .text-field").queryAs(TextField.class), "7");
         assertThat(window.session().undoLabel()).contains("Change revision of the design");
     }
@@ -106,6 +115,78 @@ class InspectorPanelTest {
         window.unfold("#field-machine");
         assertThat(window.lookup("#field-machine .list-cell").queryAllAs(Labeled.class).stream().map(Labeled::getText)).contains("lion")
                 .doesNotContain("node1");
+    }
+
+    @Test
+    void aHostStartsWithWhatMattersAndFitsTwoScreens(TestWindow window) throws Exception {
+        double width = window.stage().getWidth();
+        double height = window.stage().getHeight();
+        resize(window, 1366, 768);
+        try {
+            window.open(DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design());
+            ScrollPane inspector = window.lookup("#inspector").query();
+            for (String name : List.of("remote1", "node1")) {
+                window.select(window.design().topology().named(Host.class, name).orElseThrow().id());
+                window.settle();
+                Frames.pass();
+                assertThat(inspector.getContent().getLayoutBounds().getHeight()).as(name)
+                        .isLessThanOrEqualTo(2 * inspector.getViewportBounds().getHeight());
+            }
+            assertThat(Stream.of("#field-name", "#field-role", "#node-levels", "#node-failure", "#field-place")
+                    .map(id -> inspector.lookup(id).localToScene(0, 0).getY())).isSorted();
+            assertThat(window.lookup("#field-ports #field-through").queryAll()).hasSize(4);
+            assertThat(inspector.lookupAll(".table-line .shortened-value")).noneMatch(Node::isVisible);
+            assertThat(inspector.lookup("#field-interfaces")).as("an empty section is folded").isNull();
+
+            window.unfold("#field-controller");
+            assertThat(window.lookup("#field-controller #field-address").queryAll()).hasSize(1);
+            assertThat(inspector.lookupAll(".section-heading")).extracting(heading -> ((Labeled) heading).getText())
+                    .filteredOn(title -> title.startsWith("Capacity")).hasSize(1);
+            assertThat(inspector.lookup("#inspector-set-up-fencing").getParent().isVisible()).isFalse();
+        } finally {
+            resize(window, width, height);
+        }
+    }
+
+    private static void resize(TestWindow window, double width, double height) {
+        Frames.after(() -> {
+            window.stage().setWidth(width);
+            window.stage().setHeight(height);
+        });
+    }
+
+    @Test
+    void aSwitchListsWhatIsPluggedIn(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.select(window.design().topology().named(Switch.class, "sw-m1").orElseThrow().id());
+        assertThat(window.lookup("#plugged-in .hyperlink").queryAllAs(Labeled.class)).extracting(Labeled::getText).contains("node1")
+                .doesNotContain("guest1");
+        assertThat(window.labels("#plugged-in .label")).contains("management (BMC)");
+    }
+
+    @Test
+    void anUnknownVersionIsCalledUnknown(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(3).design());
+        assertThat(window.lookup("#field-pacemaker .text-field").queryAs(TextField.class).getPromptText()).startsWith("unknown");
+    }
+
+    @Test
+    void theFocusStaysAfterEnterAndMovesOnWithTab(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        ElementId host = window.design().topology().named(Host.class, "node1").orElseThrow().id();
+        window.select(host);
+        window.settle();
+        Node row = window.lookup("#field-ports .table-line").query();
+        TextField address = (TextField) row.lookup("#field-address .text-field");
+        window.enter(address, "10.0.0.91");
+        window.settle();
+        assertThat(address.getScene().getFocusOwner()).isSameAs(address);
+
+        Frames.after(() -> address.setText("10.0.0.92"));
+        window.tap(KeyCode.TAB);
+        window.settle();
+        assertThat(host(window, host).ports()).anyMatch(port -> port.address().equals(Optional.of("10.0.0.92")));
+        assertThat(row.lookup("#field-through").isFocusWithin()).isTrue();
     }
 
     private static Host host(TestWindow window, ElementId id) {

@@ -379,8 +379,12 @@ class ProblemsPanelTest {
         String reason = reason(window, "QUO-02");
         Label fact = window.lookup(".telling .label").queryAllAs(Label.class).stream()
                 .filter(label -> label.getText().contains(reason)).findFirst().orElseThrow();
+        window.dialogs().forget();
+        window.dialogs().willFill(form -> ((TextField) form.lookup("#goal-nodes")).setText("1"));
+        window.dialogs().willAnswer("Save");
         Frames.after(((Hyperlink) fact.getParent().lookup(".hyperlink"))::fire);
-        assertThat(hasKeyboard(window, "#field-survive")).isTrue();
+        assertThat(window.lookup("#goal-grid").tryQuery()).isPresent();
+        assertThat(window.design().topology().intentions().survive()).contains(1);
     }
 
     @Test

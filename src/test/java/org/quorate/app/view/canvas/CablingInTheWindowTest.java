@@ -128,6 +128,7 @@ class CablingInTheWindowTest {
         window.select(host(window, "node1").id());
         Frames.pass();
 
+        window.unfold("#field-controller");
         Button add = window.lookup("#field-controller").lookup("#field-port")
                 .lookup((Node node) -> node instanceof Button button && "Add port".equals(button.getText())).query();
         Frames.after(add::fire);

@@ -39,7 +39,7 @@ class GoalsViewTest {
     private static final ServiceGoal NETWORK = new ServiceGoal(List.of("shop"), List.of(FailureKind.NETWORK), Optional.empty());
 
     private final Design intended = TestWindow.read(Path.of("src/test/resources/paths/san-one-switch.yaml"));
-    private final Design plain = GoalEdits.intend(Optional.empty(), Optional.empty(), false).apply(intended);
+    private final Design plain = GoalEdits.intend(Optional.empty(), Optional.empty(), false, false).apply(intended);
     private final Design missed = plain.withGoals(List.of(NETWORK));
     private final TestWindow window;
 
@@ -88,7 +88,7 @@ class GoalsViewTest {
         assertThat(currentCell()).isEqualTo("Quorum, Network: Kept");
         window.clickOn("#goal-2-host");
         tap(KeyCode.UP);
-        assertThat(currentCell()).isEqualTo("Quorum, Host: Kept");
+        assertThat(currentCell()).isEqualTo("Quorum, Any host: Kept");
     }
 
     @Test
@@ -181,7 +181,7 @@ class GoalsViewTest {
         show(plain);
         window.dialogs().willAnswer("Add", "Save", "Remove goal");
         fire("#goals-add");
-        assertThat(currentCell()).startsWith("shop, Host").endsWith("goal met");
+        assertThat(currentCell()).startsWith("shop, Any host").endsWith("goal met");
         window.dialogs().willFill(form -> ((TextField) form.lookup("#goal-within")).setText("3 min"));
         fire("#goal-edit");
         assertThat(window.design().goals()).containsExactly(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.of(180)));
@@ -207,7 +207,7 @@ class GoalsViewTest {
         tap(KeyCode.END, KeyCode.SPACE);
         assertThat(window.design().topology().intentions().survive()).contains(2);
         assertThat(window.design().goals()).isEmpty();
-        assertThat(currentCell()).startsWith("shop, Nodes").endsWith("goal not met");
+        assertThat(currentCell()).startsWith("shop, Cluster nodes").endsWith("goal not met");
     }
 
     @Test

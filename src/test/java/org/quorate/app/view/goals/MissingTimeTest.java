@@ -32,7 +32,9 @@ class MissingTimeTest {
 
         window.fire("#goals-add-data");
         window.settle();
-        assertThat(window.lookup("#answer-memory").tryQuery()).isPresent();
+        window.enter(window.lookup("#answer-memory .text-field").query(), "64 GiB");
+        window.settle();
+        assertThat(window.lookup(".goal-answer").query().isFocusWithin()).as("the next question has the focus").isTrue();
     }
 
     @Test

@@ -121,6 +121,7 @@ public final class Controls {
                 }
                 quietly(box, value);
                 go.setVisible(value.isPresent());
+                go.setAccessibleText("Go to " + name);
             }, hint -> {
                 shown.set(null);
                 showHint(box, hint);

@@ -1,10 +1,12 @@
 package org.quorate.app.panel.inspector.editor;
 
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -38,7 +40,7 @@ public final class FoldingSection extends VBox {
         HBox head = new HBox(heading, line);
         head.getStyleClass().add("section-head");
         words.getStyleClass().addAll("muted", "section-note");
-        words.setMinWidth(USE_PREF_SIZE);
+        words.setMnemonicParsing(false);
         head.getChildren().add(words);
         note(note);
         getChildren().add(head);
@@ -70,6 +72,26 @@ public final class FoldingSection extends VBox {
     public void title(String title) {
         heading.setText(title);
         heading.setMinWidth(0);
+    }
+
+    /// Adds fields to the section of a form that has a title.
+    ///
+    /// @return false if the form has no such section
+    public static boolean extend(Region form, String title, Supplier<Region> fields) {
+        for (Node child : form.getChildrenUnmodifiable()) {
+            if (child instanceof FoldingSection section && section.heading.getText().equals(title) && section.body instanceof FormRows rows) {
+                rows.add(fields.get());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Puts a link at the end of the heading's line.
+    public FoldingSection with(Hyperlink link) {
+        link.setMinWidth(USE_PREF_SIZE);
+        ((HBox) heading.getParent()).getChildren().add(link);
+        return this;
     }
 
     public boolean isFolded() {

@@ -1,14 +1,17 @@
 package org.quorate.app.panel.inspector.editor;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.model.Components;
 
 /// The fields of a record type, in sections.
 ///
@@ -32,33 +35,49 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
     /// @param title    empty: no heading
     /// @param applies  whether the section says something of a record
     /// @param isFolded whether it is folded at first
-    /// @param count    the number of a record's entries, for the heading; 0 is not shown
+    /// @param note     summarises a record at the end of the heading; empty: nothing
     public record Section(Kind kind, String title, List<Field> fields, Predicate<Record> applies, boolean isFolded,
-            ToIntFunction<Record> count) {
+            Function<Record, String> note) {
 
         public Section {
             fields = List.copyOf(fields);
         }
 
         Section(Kind kind, String title, List<Field> fields) {
-            this(kind, title, fields, _ -> true, false, _ -> 0);
+            this(kind, title, fields, _ -> true, false, _ -> "");
         }
 
         public Section when(Predicate<Record> newApplies) {
-            return new Section(kind, title, fields, newApplies, isFolded, count);
+            return new Section(kind, title, fields, newApplies, isFolded, note);
         }
 
         /// Marks the parameters of an agent, which the inspector shows right after it.
         public Section asParameters() {
-            return new Section(Kind.PARAMETERS, title, fields, applies, isFolded, count);
+            return new Section(Kind.PARAMETERS, title, fields, applies, isFolded, note);
         }
 
         public Section folded() {
-            return new Section(kind, title, fields, applies, true, count);
+            return new Section(kind, title, fields, applies, true, note);
         }
 
-        public Section counting(ToIntFunction<Record> newCount) {
-            return new Section(kind, title, fields, applies, isFolded, newCount);
+        /// Shows the number of entries in the heading, unless it is 0.
+        public Section counting(ToIntFunction<Record> count) {
+            return noting(record -> count.applyAsInt(record) == 0 ? "" : String.valueOf(count.applyAsInt(record)));
+        }
+
+        public Section noting(Function<Record, String> newNote) {
+            return new Section(kind, title, fields, applies, isFolded, newNote);
+        }
+
+        /// Whether a record has no value for any field.
+        public boolean isEmptyIn(Record record) {
+            return fields.stream().allMatch(field -> switch (Components.get(record, field.component())) {
+                case Optional<?> optional -> optional.isEmpty();
+                case Collection<?> items -> items.isEmpty();
+                case Map<?, ?> map -> map.isEmpty();
+                case Boolean flag -> !flag;
+                default -> false;
+            });
         }
     }
 

@@ -60,10 +60,18 @@ public final class FormRows extends Pane {
         add(text, help, editor, editor.isWide() ? Size.WHOLE : Size.USUAL);
     }
 
+    /// Adds a row that takes the whole width.
+    void add(Region whole) {
+        rows.add(new Row(null, whole, Size.WHOLE));
+        getChildren().add(whole);
+    }
+
     public void add(String text, String help, Editor<?> editor, Size size) {
         if (text.isEmpty()) {
-            rows.add(new Row(null, editor.node(), Size.WHOLE));
-            getChildren().add(editor.node());
+            if (!help.isEmpty()) {
+                editor.node().setAccessibleHelp(help);
+            }
+            add(editor.node());
             return;
         }
         Label label = new Label(text);

@@ -87,6 +87,7 @@ public final class ListEditor<T> implements Editor<List<T>> {
         if (editors.size() == newValue.size() && rows.getChildren().size() == newValue.size()) {
             // new rows would have to be styled and laid out anew, at each edit of anything
             IntStream.range(0, newValue.size()).forEach(i -> editors.get(i).show(newValue.get(i)));
+            alignColumns();
             return;
         }
         while (editors.size() > newValue.size()) {
@@ -102,6 +103,11 @@ public final class ListEditor<T> implements Editor<List<T>> {
             shown.add(row(editors.get(i), i));
         }
         rows.getChildren().setAll(shown);
+        alignColumns();
+    }
+
+    private void alignColumns() {
+        TableLine.align(editors.stream().flatMap(editor -> TableLine.of(editor).stream()).toList());
     }
 
     @Override
@@ -200,11 +206,15 @@ public final class ListEditor<T> implements Editor<List<T>> {
         HBox.setHgrow(editor.node(), Priority.ALWAYS);
         HBox row = new HBox(editor.node(), button);
         row.getStyleClass().add("list-row");
+        TableLine.of(editor).ifPresent(_ -> row.getStyleClass().add("table-item"));
         return row;
     }
 
     private ContextMenu menu(Editor<T> editor, int index) {
         ContextMenu menu = new ContextMenu();
+        for (Button link : TableLine.of(editor).map(TableLine::links).orElse(List.of())) {
+            menu.getItems().add(item(link.getAccessibleText(), true, link::fire));
+        }
         editor.more().ifPresent(more -> menu.getItems().add(item("Show all fields", true, more)));
         menu.getItems().addAll(item("Move up", index > 0, () -> move(index, -1)), item("Move down", index < value.size() - 1, () -> move(index, 1)),
                 item("Remove", true, () -> remove(index)));
@@ -213,6 +223,7 @@ public final class ListEditor<T> implements Editor<List<T>> {
 
     private static MenuItem item(String text, boolean enabled, Runnable run) {
         MenuItem item = new MenuItem(text);
+        item.setMnemonicParsing(false);
         item.setDisable(!enabled);
         item.setOnAction(event -> run.run());
         return item;

@@ -19,6 +19,8 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     private final VBox node = new VBox();
     private final List<Bound<?>> bound = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
+    /// The sections that are folded until they get a value.
+    private final List<Part> empty = new ArrayList<>();
 
     private record Part(Form.Section section, Region region, List<Bound<?>> fields) {
     }
@@ -44,12 +46,27 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
         };
     }
 
+    /// The same, but sections start folded while they are empty.
+    public static <R extends Record> EditorType<R> foldingEmpty(Form<R> form) {
+        return (context, changes) -> {
+            RecordEditor<R> editor = new RecordEditor<>(changes);
+            form.sections().forEach(section -> editor.add(section, context));
+            for (Part part : editor.parts) {
+                if (part.section().kind() == Form.Kind.OTHER && part.region() instanceof FoldingSection folding && !folding.isFolded()) {
+                    folding.fold(true);
+                    editor.empty.add(part);
+                }
+            }
+            return editor;
+        };
+    }
+
     /// In a list: the fields marked for it side by side, the others in a form of their own.
     static <R extends Record> RecordEditor<R> row(Form<R> form, FormContext context, Changes<R> changes) {
         RecordEditor<R> editor = new RecordEditor<>(changes);
-        HBox row = new HBox();
-        row.getStyleClass().add("record-row");
         boolean captioned = needsCaptions(form.fields().filter(Field::inRow).map(Field::component).toList());
+        HBox row = captioned && form.fields().allMatch(Field::inRow) ? new TableLine() : new HBox();
+        row.getStyleClass().add("record-row");
         form.fields().filter(Field::inRow).forEach(field -> {
             Region control = editor.bind(field, context).node();
             Region region = captioned ? captioned(field.label(), control) : control;
@@ -59,6 +76,9 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
             region.setPrefWidth(captioned && field.component().equals("name") ? 100 : 60);
             Hints.on(control, field.help().isEmpty() ? field.label() : field.label() + ": " + field.help());
             row.getChildren().add(region);
+            if (row instanceof TableLine line) {
+                line.compact(control);
+            }
         });
         editor.node.getChildren().add(row);
         return editor;
@@ -119,13 +139,23 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
     private void showParts(List<R> records) {
         for (Part part : parts) {
             if (part.region() instanceof FoldingSection folding) {
-                List<Integer> counts = records.stream().map(part.section().count()::applyAsInt).distinct().toList();
-                folding.note(counts.size() > 1 ? MIXED : counts.stream().filter(count -> count > 0).map(String::valueOf).findFirst().orElse(""));
+                List<String> notes = records.stream().map(part.section().note()).distinct().toList();
+                folding.note(notes.size() > 1 ? MIXED : String.join("", notes));
+                if (empty.contains(part) && !records.stream().allMatch(part.section()::isEmptyIn)) {
+                    empty.remove(part);
+                    folding.fold(false);
+                }
             }
         }
         List<Region> shown = parts.stream().filter(part -> records.stream().allMatch(part.section().applies())).map(Part::region).toList();
         if (!node.getChildren().equals(shown)) {
-            node.getChildren().setAll(shown);
+            // A section that stays is not added again, because its field would lose the focus.
+            node.getChildren().retainAll(shown);
+            for (int i = 0; i < shown.size(); i++) {
+                if (shown.get(i).getParent() == null) {
+                    node.getChildren().add(i, shown.get(i));
+                }
+            }
         }
     }
 

@@ -111,12 +111,12 @@ public final class TextEditor<T> implements Editor<T> {
         };
     }
 
-    /// A field whose default depends on the design.
-    public static EditorType<Optional<String>> derived(Function<Facts, String> preset, String... usual) {
+    /// A field whose prompt depends on the design.
+    public static EditorType<Optional<String>> derived(Function<Facts, String> prompt, String... usual) {
         EditorType<Optional<String>> line = line(Codec.TEXT.optional(), "", _ -> List.of(usual), true);
         return (context, changes) -> {
             TextEditor<Optional<String>> editor = (TextEditor<Optional<String>>) line.create(context, changes);
-            editor.prompt = () -> preset.apply(context.facts().get()) + " (default)";
+            editor.prompt = () -> prompt.apply(context.facts().get());
             return editor;
         };
     }
@@ -150,8 +150,11 @@ public final class TextEditor<T> implements Editor<T> {
 
     /// A line of words that are right however they end: a title, an author.
     public static EditorType<String> words(String prompt) {
-        EditorType<String> line = line(Codec.TEXT, prompt, _ -> List.of(), false);
-        return (context, changed) -> takingAtPauses((TextEditor<String>) line.create(context, changed));
+        return (context, changed) -> {
+            TextField field = new ValueField();
+            HBox.setHgrow(field, Priority.ALWAYS);
+            return takingAtPauses(new TextEditor<>(Codec.TEXT, changed, field, new HBox(field), prompt, true));
+        };
     }
 
     /// Each pause puts the text into the design, and with it into the recovery file.

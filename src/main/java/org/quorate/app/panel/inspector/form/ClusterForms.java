@@ -75,10 +75,11 @@ final class ClusterForms {
 
     private static Form<ClusterNode> node() {
         return new Form<>(ClusterNode.class, List.of(
-                Form.general(NAME,
-                        Field.of("addresses", "Corosync addresses", Editors.texts("address")).help("One IP address or host name per Corosync link, in link order")),
+                Form.general(NAME),
+                section("Corosync addresses",
+                        Field.of("addresses", "", Editors.texts("address")).help("One IP address or host name per Corosync link, in link order")),
                 sets("Node attributes", "attributes", SetForms.sets("standby", "maintenance")),
-                sets("Capacity (utilization)", "utilization", SetForms.sets("cpu", "memory", "hv_memory")),
+                capacity("cpu", "memory", "hv_memory"),
                 Form.advanced(
                         Field.of("machine", "Host or VM", Controls.reference("unknown", Host.class, VirtualMachine.class)).help("Host or virtual machine on which this node runs"),
                         Field.of("nodeId", "Node ID", Editors.optionalText("assigned on export")).help("Corosync nodeid. It must not change while the node is in the cluster."),
@@ -93,9 +94,15 @@ final class ClusterForms {
         return new Form<>(RemoteNodeEntry.class, List.of(
                 Form.general(NAME),
                 section("Node attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
-                section("Capacity (utilization)", Field.of("utilization", "", SetForms.sets("cpu", "memory"))),
+                capacity("cpu", "memory"),
                 section("Platform", PLATFORM),
                 RAW));
+    }
+
+    /// It joins the section of the same title of the node's host or VM.
+    private static Form.Section capacity(String... usual) {
+        return section("Capacity", Field.of("utilization", "Utilization attributes", SetForms.sets(usual))
+                .help("Capacity that the node offers to resources, as Pacemaker knows it"));
     }
 
     private static Form<QuorumDevice> quorumDevice() {

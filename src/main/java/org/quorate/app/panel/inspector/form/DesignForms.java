@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.app.panel.inspector.editor.Codec;
 import org.quorate.app.panel.inspector.editor.Controls;
 import org.quorate.app.panel.inspector.editor.Editors;
@@ -60,23 +61,41 @@ final class DesignForms {
     static Form<Design> design() {
         return new Form<>(Design.class, List.of(
                 section("", Field.of("topology", "", RecordEditor.of(Form.of(Topology.class, Field.of("cluster", "", RecordEditor.of(clusterName())))))),
-                section("", Field.of("info", "", RecordEditor.of(info())), Field.of("topology", "", RecordEditor.of(topology()))),
+                section("", Field.of("info", "", RecordEditor.of(titleAndVersions())), Field.of("topology", "", RecordEditor.of(topology())),
+                        Field.of("info", "", RecordEditor.of(remarks()))),
                 section("Scenarios", Field.of("scenarios", "", ScenarioForms.list()))
                         .counting(record -> ((Design) record).scenarios().size()).folded(),
                 section("", Field.of("settings", "", RecordEditor.of(settings())))));
     }
 
+    /// The design's form shows the title and the versions at its top, and the rest further down.
     private static Form<Info> info() {
-        return new Form<>(Info.class, List.of(section("Design",
+        return new Form<>(Info.class, Stream.concat(titleAndVersions().sections().stream(), remarks().sections().stream()).toList());
+    }
+
+    private static Form<Info> titleAndVersions() {
+        return Form.of(Info.class,
                 Field.of("title", "Title", TextEditor.words("none")),
-                Field.of("author", "Author", TextEditor.words("none")),
-                Field.of("revision", "Revision", TextEditor.words("none")),
-                Field.of("pacemaker", "Pacemaker version",
-                        TextEditor.derived(facts -> facts.software().pacemakerLabel(), "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
-                Field.of("pcs", "pcs version", TextEditor.derived(facts -> facts.software().pcs(), "0.10", "0.11", "0.12")),
-                Field.of("notes", "Notes", TextEditor.area("")),
-                Field.of("listedTasks", "To do outside the cluster", ListEditor.ofRecords("task", task(),
-                        context -> Optional.of(OutsideTask.before("")), task -> !task.text().isBlank())))));
+                Field.of("pacemaker", "Pacemaker version", TextEditor.derived(
+                        facts -> versionPrompt(facts.software(), facts.software().pacemakerLabel()), "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
+                Field.of("pcs", "pcs version", TextEditor.derived(
+                        facts -> versionPrompt(facts.software(), facts.software().pcs()), "0.10", "0.11", "0.12")));
+    }
+
+    /// Findings call a version unknown if nothing in the design implies it.
+    private static String versionPrompt(ClusterSoftware software, String version) {
+        return software.pacemakerLabel().equals(software.pacemaker().toString()) ? version + " (derived)" : "unknown, using " + version;
+    }
+
+    private static Form<Info> remarks() {
+        return new Form<>(Info.class, List.of(
+                section("Author and notes",
+                        Field.of("author", "Author", TextEditor.words("none")),
+                        Field.of("revision", "Revision", TextEditor.words("none")),
+                        Field.of("notes", "Notes", TextEditor.area(""))).folded(),
+                section("To do outside the cluster", Field.of("listedTasks", "", ListEditor.ofRecords("task", task(),
+                        context -> Optional.of(OutsideTask.before("")), task -> !task.text().isBlank())))
+                        .counting(record -> ((Info) record).listedTasks().size()).folded()));
     }
 
     private static Form<OutsideTask> task() {
@@ -90,18 +109,13 @@ final class DesignForms {
 
     private static Form<Topology> topology() {
         return Form.of(Topology.class,
-                Field.of("intentions", "", RecordEditor.of(intentions())),
-                Field.of("cluster", "", RecordEditor.of(clusterSettings())));
+                Field.of("cluster", "", RecordEditor.foldingEmpty(clusterSettings())),
+                Field.of("intentions", "", RecordEditor.of(intentions())));
     }
 
+    /// The goals among the intentions are edited in the Goals view.
     private static Form<Intentions> intentions() {
-        return new Form<>(Intentions.class, List.of(section("Availability goals",
-                Field.of("survive", "Simultaneous node failures to survive", Editors.optional(Codec.number(0, 1000, ""), "not set"))
-                        .help("Number of cluster nodes that can fail at the same time without stopping the cluster"),
-                Field.of("failOver", "Longest failover time (any failure)", Editors.optional(Quantities.SECONDS, "not set"))
-                        .help("Longest allowed downtime of a service after any failure, also of a rack or site. What-if compares each failover with this goal"),
-                Field.of("liveMigration", "", Controls.flag("Live migration of VMs")),
-                Field.of("siteFailOver", "", Controls.flag("Automatic site failover"))),
+        return new Form<>(Intentions.class, List.of(
                 section("Room for more guests",
                         Field.of("guestMemory", "Guest memory", Editors.optional(Quantities.MEMORY, "most common")),
                         Field.of("guestCpus", "Guest CPUs", Editors.optional(Codec.number(1, 100_000, ""), "most common")),
@@ -188,7 +202,8 @@ final class DesignForms {
                 Field.of("waivers", "Accepted findings", ListEditor.ofRecords("accepted finding", waiver(),
                         context -> Optional.of(new Settings.Waiver("", Optional.empty(), "")), waiver -> !waiver.rule().isBlank() && !waiver.reason().isBlank())),
                 Field.of("severities", "Severity overrides (error, warning, info, off)", Editors.options()),
-                Field.of("profile", "Custom rules file", Editors.optionalText("your default profile, if any")))));
+                Field.of("profile", "Custom rules file", Editors.optionalText("your default profile, if any")))
+                .counting(record -> ((Settings) record).waivers().size() + ((Settings) record).severities().size()).folded()));
     }
 
     private static Form<Settings.Waiver> waiver() {

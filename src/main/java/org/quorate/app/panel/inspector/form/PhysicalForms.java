@@ -4,6 +4,8 @@ import static org.quorate.app.panel.inspector.editor.Form.section;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.address.Subnet;
 import org.quorate.app.panel.inspector.editor.Codec;
 import org.quorate.app.panel.inspector.editor.Controls;
@@ -32,6 +34,7 @@ import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.Count;
 
 /// Forms of what stands in the machine room.
 final class PhysicalForms {
@@ -85,7 +88,7 @@ final class PhysicalForms {
                 section("Management interface",
                         Field.of("address", "Address", Editors.optionalText("unknown")),
                         Field.of("port", "Network connection", managementPort())
-                                .help("Network, IP address and switch of the management interface"))));
+                                .help("Network and switch of the management interface"))));
     }
 
     private static Form<Network> network() {
@@ -104,8 +107,7 @@ final class PhysicalForms {
     }
 
     private static Form<Switch> networkSwitch() {
-        return new Form<>(Switch.class, List.of(Form.general(NAME),
-                section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
+        return new Form<>(Switch.class, List.of(Form.general(NAME, Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Networks", Field.of("networks", "", Editors.references("network", Network.class))),
                 section("Uplinks", Field.of("uplinks", "Connected switches", Editors.references("uplink", Switch.class))
                         .help("Switches that list no uplinks are connected to each other")),
@@ -114,18 +116,25 @@ final class PhysicalForms {
 
     private static Form<Host> host() {
         return new Form<>(Host.class, List.of(Form.general(NAME),
-                section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
+                section("Hardware", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class)),
+                        Field.of("watchdog", "Watchdog device", Editors.suggesting(Codec.TEXT.optional(), "none", "/dev/watchdog", "softdog"))),
                 section("Power", Field.of("supplies", "", supplies())),
                 section("Network", Field.of("ports", "", ports())),
                 section("BMC",
                         Field.of("controller", "", OptionalEditor.of(RecordEditor.of(controller()), "BMC",
-                                context -> Optional.of(new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())))),
-                        Field.of("watchdog", "Watchdog device", Editors.suggesting(Codec.TEXT.optional(), "none", "/dev/watchdog", "softdog"))),
+                                context -> Optional.of(new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())))))
+                        .noting(record -> ((Host) record).controller().map(bmc -> bmc.address().orElse("address unknown")).orElse("")).folded(),
                 section("Capacity",
                         Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
                         Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),
-                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "not specified", "KVM", "Xen", "VMware", "Hyper-V"))),
+                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "not specified", "KVM", "Xen", "VMware", "Hyper-V")))
+                        .noting(record -> size((Host) record)).folded(),
                 section("Operating system", interfaces(), resolves())));
+    }
+
+    private static String size(Host host) {
+        return Stream.concat(host.cores().map(cores -> Count.of(cores, "core")).stream(), host.memory().map(Quantities.MEMORY.write()).stream())
+                .collect(Collectors.joining(", "));
     }
 
     private static Form<VirtualMachine> virtualMachine() {
@@ -198,7 +207,7 @@ final class PhysicalForms {
         return Form.of(Port.class,
                 Field.inRow("network", "Network", Controls.required(Network.class)).help("Network that this port is connected to"),
                 Field.inRow("address", "Address", Editors.optionalText("address")).help("IP address of this port, or dhcp"),
-                Field.of("through", "Switch", Controls.reference("unknown", Switch.class)).help("Switch that this port is connected to"));
+                Field.inRow("through", "Switch", Controls.reference("unknown", Switch.class)).help("Switch that this port is connected to"));
     }
 
     private static EditorType<List<Port>> ports() {
@@ -211,9 +220,17 @@ final class PhysicalForms {
 
     /// The port of a BMC or PDU. A new one is on a management network, if there is one.
     private static EditorType<Optional<Port>> managementPort() {
-        return OptionalEditor.of(RecordEditor.of(port()), "port", context -> context.candidates(List.of(Network.class)).stream()
+        return OptionalEditor.of(RecordEditor.of(portOfAddressed()), "port", context -> context.candidates(List.of(Network.class)).stream()
                 .filter(each -> each instanceof Network network && network.purpose() == Network.Purpose.MANAGEMENT).findFirst()
                 .map(network -> new Port(network.id(), Optional.empty(), Optional.empty())).or(() -> firstPort(context)));
+    }
+
+    /// A BMC or PDU has its own address field, so its port shows one only if the design specifies it.
+    private static Form<Port> portOfAddressed() {
+        Field[] cable = port().fields().filter(field -> !field.component().equals("address")).toArray(Field[]::new);
+        return new Form<>(Port.class, List.of(section("", cable),
+                section("", Field.of("address", "Address of the port", Editors.optionalText("none")))
+                        .when(record -> ((Port) record).address().isPresent())));
     }
 
     private static Optional<Port> firstPort(FormContext context) {
@@ -228,6 +245,6 @@ final class PhysicalForms {
                 Field.of("sharedPort", "Shared host port", Editors.optional(Codec.number(1, 99, ""), "none"))
                         .help("Number of the host's port that the BMC uses instead of its own cable"),
                 Field.of("port", "Network connection", managementPort())
-                                .help("Network, IP address and switch of the management interface"));
+                                .help("Network and switch of the management interface"));
     }
 }

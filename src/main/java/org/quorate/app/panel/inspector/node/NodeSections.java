@@ -28,7 +28,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
 
-/// The sections Connections, Fencing levels and "If the node fails". Computes their content in the background.
+/// The sections "Fencing levels" and "If the node fails", and apart from them "Connections". Computes their content in the background.
 public final class NodeSections extends VBox {
 
     private static final int FIRST_PEERS = 8;
@@ -38,11 +38,11 @@ public final class NodeSections extends VBox {
     private final Consumer<ElementId> go;
     private final Newest asking;
     private final VBox peers = new VBox(6);
-    private final VBox levels = new VBox(6);
-    private final VBox effects = new VBox(8);
-    private final Hyperlink setUp = new Hyperlink("Set up fencing…", Icons.of("mdi2s-shield-outline"));
+    private final VBox levels = new VBox(4);
+    private final VBox effects = new VBox(4);
+    private final Hyperlink setUp = new Hyperlink("Set up fencing…");
     private final FoldingSection connections = new FoldingSection("Connections", peers);
-    private final FoldingSection fencing = new FoldingSection("Fencing levels", new VBox(6, levels, setUp));
+    private final FoldingSection fencing = new FoldingSection("Fencing levels", levels).with(setUp);
     private final FoldingSection failure;
     private Optional<Node> asked = Optional.empty();
     private Optional<Meaning> askedIn = Optional.empty();
@@ -55,14 +55,17 @@ public final class NodeSections extends VBox {
         asking = new Newest(tasks);
         Button simulate = Buttons.of(Command.FAIL_SELECTION.text(), "mdi2f-flask-outline", this::simulate);
         simulate.setId("node-simulate");
-        failure = new FoldingSection("", new VBox(10, effects, simulate));
+        simulate.getStyleClass().add("small");
+        failure = new FoldingSection("", new VBox(6, effects, simulate));
         setUp.setId("node-set-up-fencing");
         setUp.setOnAction(_ -> actions.run(Command.FENCE_ALL));
         setId("node-sections");
         peers.setId("node-connections");
         levels.setId("node-levels");
         effects.setId("node-failure");
-        getChildren().addAll(connections, fencing, failure);
+        getChildren().addAll(fencing, failure);
+        connections.visibleProperty().bind(visibleProperty());
+        connections.managedProperty().bind(managedProperty());
         List.of(fencing, failure, setUp).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         getChildren().forEach(section -> ((Region) section).setMinHeight(USE_PREF_SIZE));
     }
@@ -70,6 +73,10 @@ public final class NodeSections extends VBox {
     /// Returns the node that an object defines, or that runs on it.
     private static Optional<Node> nodeOf(ElementId id, Facts facts) {
         return facts.nodes().all().stream().filter(node -> node.element().equals(id)).findFirst().or(() -> facts.nodes().on(id));
+    }
+
+    public Region connections() {
+        return connections;
     }
 
     public boolean isBusy() {
@@ -105,6 +112,9 @@ public final class NodeSections extends VBox {
         actions.find(Command.FAIL_SELECTION).ifPresent(action -> failure.visibleProperty().bind(action.enabledProperty()));
         setUp.setVisible(node.kind() != Node.Kind.GUEST);
         connections.note(summary.note());
+        if (peers.getChildren().isEmpty() || summary.peers().isEmpty()) {
+            connections.fold(summary.peers().isEmpty());
+        }
         showPeers(summary.peers(), FIRST_PEERS);
         levels.getChildren().setAll(summary.levels().stream().map(NodeSections::level).toList());
         if (summary.levels().isEmpty()) {

@@ -22,6 +22,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Foreign;
+import org.quorate.model.Intentions;
 import org.quorate.model.Score;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.TargetVersions;
@@ -37,7 +38,8 @@ class FormsTest {
     /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile, the target in Info,
     /// goals in their view.
     private static final Map<Class<?>, Set<String>> ELSEWHERE =
-            Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram", "goals"));
+            Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram", "goals"),
+                    Intentions.class, Set.of("survive", "failOver", "liveMigration", "siteFailOver"));
 
     private final Set<Class<?>> records = new LinkedHashSet<>();
     private final List<Form<?>> forms = new Forms().all();

@@ -190,7 +190,7 @@ class AnswersTest {
         });
         window.clickOn("#goal-0-crash");
         window.settle();
-        assertThat(currentCell()).contains("Host");
+        assertThat(currentCell()).contains("Any host");
         assertThat(window.labels("#goal-details .field-error")).anyMatch(reason -> !reason.isEmpty());
         assertThat(start.getText()).isEqualTo("soon");
 
