@@ -154,6 +154,7 @@ final class GoalsPage extends BorderPane {
                 requestFocus();
             }
         } else if (!result.equals(shown)) {
+            details.setDisable(false);
             show(result.get());
         }
         details.setDisable(result.isEmpty());
