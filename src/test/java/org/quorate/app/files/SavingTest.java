@@ -105,6 +105,7 @@ class SavingTest {
     void wordsCountWhileTheyAreTyped(String field, TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.settle();
+        window.unfold("#field-" + field);
         TextInputControl notes = window.lookup("#field-" + field + " .text-input").queryTextInputControl();
         Frames.after(() -> {
             window.stage().requestFocus();
