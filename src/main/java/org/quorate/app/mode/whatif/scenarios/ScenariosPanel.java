@@ -47,6 +47,8 @@ public final class ScenariosPanel implements Panel, ScenarioCard.Acts {
         head.getStyleClass().add("what-if-head");
         ScrollPane scroll = new ScrollPane(cards);
         scroll.setFitToWidth(true);
+        scroll.setPrefHeight(0);
+        scroll.maxHeightProperty().bind(cards.heightProperty().add(2));
         VBox.setVgrow(scroll, Priority.ALWAYS);
         content = new VBox(head, scroll, combinations);
     }

@@ -21,6 +21,7 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sweep.NodeFenceability;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
@@ -52,7 +53,8 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         String count = node.isClusterNode() ? peers.size() + ", " : peers.isEmpty() ? "not connected, " : "";
         FencingMatrix.Row row = facts.fencingMatrix().row(node.name()).orElseThrow();
         return new NodeSummary(node.name(), facts.origins().cib() ? count + source : "Unknown", peers,
-                row instanceof FencingMatrix.ByDevice own && own.enabled() ? own.ways().stream().map(way -> level(facts, way)).toList()
+                row instanceof FencingMatrix.ByDevice own && own.enabled()
+                        ? NodeFencing.rowOf(facts, own).ways().stream().map(way -> level(facts, way)).toList()
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
                         : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + NodeFenceability.of(facts, own).text() + "."

@@ -23,6 +23,8 @@ class CombinationsPanelTest {
         window.settle();
         TreeView<?> tree = window.lookup("#combinations").query();
         assertThat(tree.getTreeItem(0).getValue().toString()).startsWith("Quorum is lost");
+        Frames.pass();
+        assertThat(tree.getHeight()).as("the scenarios above it leave it room").isGreaterThan(200);
         Frames.after(() -> {
             tree.getTreeItem(0).setExpanded(true);
             tree.getSelectionModel().select(tree.getTreeItem(0).getChildren().size());
