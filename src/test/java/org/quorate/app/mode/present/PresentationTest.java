@@ -131,7 +131,7 @@ class PresentationTest {
 
         press(KeyCode.RIGHT);
         assertThat(caption()).contains("Cluster node in a VM on kvm1: has a vote", "does not start, stop or move this VM", "Level 1")
-                .contains("Level 2: fence-kvm1.").doesNotContain("only if");
+                .contains("Level 2: fence-kvm1 (conditional).").doesNotContain("only if");
         assertThat(texts()).extracting(Shape.Text::text).anyMatch(text -> text.contains("not in the cluster"));
         press(KeyCode.RIGHT);
         assertThat(caption()).contains("Guest node on", "has no vote", "by stopping its VM");
