@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 
 /// What the panels show on a screen of 1280 by 720.
@@ -50,9 +52,10 @@ class SmallWindowTest {
 
     @Test
     void aLongValueEndsInAnEllipsisUntilItIsEdited(TestWindow window) throws Exception {
-        window.open(TestWindow.threeNodes());
+        Design sample = TestWindow.threeNodes();
+        String title = sample.info().title() + ", in three racks of one hall";
+        window.open(sample.withInfo(Components.with(sample.info(), "title", title)));
         Frames.pass();
-        String title = window.design().info().title();
         TextField field = window.lookup(".inspector .text-field").queryAllAs(TextField.class).stream()
                 .filter(each -> each.getText().equals(title)).findFirst().orElseThrow();
         assertThat(((Text) field.lookup(".shortened-value .text")).getText()).startsWith(title.substring(0, 5)).endsWith("…");

@@ -76,7 +76,7 @@ public final class InspectorPanel implements Panel {
 
     /// the components whose sections stay folded or open when the selection changes
     private static final Set<String> REMEMBERED = Set.of("instanceAttributes", "operationSet", "metaAttributes", "utilization",
-            "corosync", "sbd", "scenarios", "controller", "listedTasks");
+            "corosync", "sbd", "scenarios", "controller", "cores", "listedTasks");
     /// so many differences have room beside each other
     private static final int COLUMNS = 2;
     /// A larger selection gets no row per object; the Table view shows those.

@@ -129,7 +129,7 @@ public final class RecordEditor<R extends Record> implements WideEditor<R> {
         int first = bound.size();
         section.fields().forEach(field -> rows.add(field.label(), field.help(), bind(field, context)));
         FoldingSection folding = new FoldingSection(section.title(), rows);
-        folding.setUserData(section.fields().size() == 1 ? section.fields().getFirst().component() : "");
+        folding.setUserData(section.fields().isEmpty() ? "" : section.fields().getFirst().component());
         parts.add(new Part(section, section.title().isEmpty() ? rows : section.isFolded() ? folding.folded() : folding,
                 List.copyOf(bound.subList(first, bound.size()))));
         node.getChildren().setAll(parts.stream().map(Part::region).toList());
