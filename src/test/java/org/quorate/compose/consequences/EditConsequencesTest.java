@@ -13,6 +13,9 @@ import org.quorate.app.panel.status.DesignSteps;
 import org.quorate.app.panel.status.Destination;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.addresses.Numbering;
+import org.quorate.compose.cabling.CablePattern;
+import org.quorate.compose.cabling.CableRow;
+import org.quorate.compose.cabling.CablingResult;
 import org.quorate.compose.cabling.CablingSetup;
 import org.quorate.compose.drop.PaletteDrop;
 import org.quorate.compose.drop.PaletteItem;
@@ -23,6 +26,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
@@ -162,5 +166,17 @@ class EditConsequencesTest {
         assertThat(parameter(ofNewGuest.apply(design), "vm-stock", "config")).contains("/etc/libvirt/qemu/stock.xml");
         assertThat(ofNewGuest.assumed()).extracting(Assumed::value).containsExactly("vm-stock now uses /etc/libvirt/qemu/stock.xml");
         assertThat(parameter(commit(design, renaming), "vm-stock", "config")).contains("/etc/libvirt/qemu/guest1.xml");
+    }
+
+    @Test
+    void bmcsWithoutACableCanUseTheSwitchesOfOtherNetworks() throws Exception {
+        Design design = read(PLAN.replace("{sharedPort: 1}", "{}").replace("address: 10.0.0.21, sharedPort: 1", "address: 10.0.9.21"));
+        CablingSetup dialog = new CablingSetup(design, Facts.of(design.topology()), List.of(host(design, "b").id()));
+        CableRow management = dialog.proposal().getLast();
+        CablingResult result = dialog.result(List.of(management.withPattern(CablePattern.EXISTING_SWITCH).withSubnet(Optional.empty())));
+
+        assertThat(management.isWanted()).isTrue();
+        assertThat(result.switches()).isEmpty();
+        assertThat(host(result.design(), "b").bmcPort().flatMap(Port::through)).as("not the host's own").contains(ElementId.of("sw-2"));
     }
 }

@@ -89,20 +89,24 @@ class ProposalsLawTest {
     }
 
     private void draw(Random random) {
-        for (int site = random.nextInt(2); site > 0; site--) {
+        for (int site = random.nextInt(3); site > 0; site--) {
             drop(PaletteItem.SITE, Optional.empty(), 0);
         }
-        Optional<ElementId> site = session.design().topology().all(Site.class).map(Site::id).findFirst();
+        List<ElementId> sites = session.design().topology().all(Site.class).map(Site::id).toList();
+        Optional<ElementId> site = sites.stream().findFirst();
+        for (int link = 0; sites.size() > 1 && link < 2; link++) {
+            drop(PaletteItem.SITE_LINK, site, 0);
+        }
         for (int node = 2 + random.nextInt(3); node > 0; node--) {
-            drop(PaletteItem.CLUSTER_NODE, site, 0);
+            drop(PaletteItem.CLUSTER_NODE, inTurn(sites, node), 0);
         }
         for (int remote = random.nextInt(4); remote > 0; remote--) {
-            drop(PaletteItem.REMOTE_NODE, site, 0);
+            drop(PaletteItem.REMOTE_NODE, inTurn(sites, remote), 0);
         }
         for (int guest = random.nextInt(3); guest > 0; guest--) {
             drop(PaletteItem.GUEST_NODE, session.design().topology().all(Host.class).map(Host::id).findFirst(), 0);
         }
-        int rings = random.nextInt(3);
+        int rings = sites.size() > 1 ? 0 : random.nextInt(3);
         for (int ring = 0; ring < rings; ring++) {
             drop(PaletteItem.SWITCH, site, ring);
         }
@@ -113,6 +117,10 @@ class ProposalsLawTest {
                 session.commit(((Verdict.Offers) Linking.of(session.design(), session.facts(), host.id(), device.id())).best().edit());
             }
         }
+    }
+
+    private static Optional<ElementId> inTurn(List<ElementId> sites, int number) {
+        return sites.isEmpty() ? Optional.empty() : Optional.of(sites.get(number % sites.size()));
     }
 
     private void drop(PaletteItem item, Optional<ElementId> onto, int choice) {

@@ -88,7 +88,7 @@ class StatusItemsTest {
         assertThat(fencing.getAccessibleText()).isEqualTo("Fencing, failed: 0 of 5 can be fenced");
 
         window.clickOn(fencing);
-        FencingUser user = new FencingUser(window).fillSeries("192.0.2.11");
+        FencingUser user = new FencingUser(window);
         user.awaitForecast();
         assertThat(window.labels("#fencing-verdict .label")).containsExactly("5 of 5 can be fenced", "unless the BMC fails too");
         user.apply();
