@@ -28,7 +28,7 @@ final class OverviewPlan {
     /// The lines of a place seldom all pass one point. If they do, the router narrows the tracks.
     private static final int MOST_TRACKS = 10;
     /// The space left of the hosts for power lines, fencing lines and the arrows of a what-if.
-    private static final double GUTTER = 14;
+    private static final double GUTTER = 18;
 
     private final Arrangement arrangement;
     private final Cards cards;
