@@ -15,7 +15,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.quorate.app.document.Derived;
@@ -63,9 +62,7 @@ final class GoalsPage extends BorderPane {
         restarts.setMinWidth(USE_PREF_SIZE);
         restarts.setOnAction(_ -> task.setIncludesRestarts(restarts.isSelected()));
         Label note = Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted");
-        note.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(note, Priority.ALWAYS);
-        HBox below = new HBox(16, note, restarts);
+        VBox below = new VBox(4, note, restarts);
         below.setMinHeight(USE_PREF_SIZE);
         VBox main = new VBox(header, grid, below, footer);
         VBox.setVgrow(footer, Priority.ALWAYS);
