@@ -113,7 +113,7 @@ class StatusItemsTest {
 
     @Test
     void noGoalsAreNoWarningAndNothingIsGreenInAnEmptyDesign(TestWindow window) throws Exception {
-        window.open(Design.EMPTY);
+        window.run(Command.NEW_EMPTY);
         window.settle();
 
         assertThat(window.lookup("#status-goals").query().getAccessibleText()).isEqualTo("Goals, no verdict: none stated");
