@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
+import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.link.CableLinks;
@@ -40,6 +41,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 
 /// What the signs of a drawing mean.
 ///
@@ -89,6 +91,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case CLUSTER_NODE, VOTES -> scene.facts().nodes().of(Node.Kind.CLUSTER).findAny().isPresent();
             case REMOTE_NODE -> scene.facts().nodes().of(Node.Kind.REMOTE).findAny().isPresent();
             case GUEST_NODE -> scene.facts().nodes().of(Node.Kind.GUEST).findAny().isPresent();
+            case MANAGED_VM -> topology.all(VirtualMachine.class).anyMatch(vm -> scene.facts().nodes().role(vm.id()) == MachineRole.OPAQUE);
             case CABLE -> hasPort(scene, lead -> lead.to().isPresent());
             case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
             case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
@@ -115,7 +118,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
         return shapes.stream().filter(Shape.Glyph.class::isInstance).map(shape -> ((Shape.Glyph) shape).icon()).collect(Collectors.toSet());
     }
 
-    /// The other areas in the colour of cluster nodes are upright bars and squares.
+    /// The other areas in the colour of cluster nodes are squares.
     private static boolean hasVoteBlock(List<Shape> shapes) {
         return shapes.stream().anyMatch(
                 shape -> shape instanceof Shape.Fill(Rect area, Ink ink, double _) && ink == Token.MEMBER
@@ -136,7 +139,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     private enum Kind {
-        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, BETWEEN_SITES, SERVICE, SERVICE_KIND, PROMOTED, SHIELD,
+        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, MANAGED_VM, CABLE, OPEN_PORT, UPLINK, BETWEEN_SITES, SERVICE, SERVICE_KIND, PROMOTED,
+        SHIELD,
         SHIELD_GAP, FEED,
         ERROR
     }
@@ -147,6 +151,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.VOTES, block(Token.MEMBER, "1", "votes")),
                 Map.entry(Kind.REMOTE_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.REMOTE_HOST, Token.REMOTE), "remote node")),
                 Map.entry(Kind.GUEST_NODE, entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest node")),
+                Map.entry(Kind.MANAGED_VM, entry(pen -> pen.icon(12, 1, 16, Icon.OPAQUE_VM, Token.OPAQUE), "managed VM")),
                 Map.entry(Kind.SERVICE, entry(pen -> pen.icon(12, 1, 16, Icon.SERVICE, Token.SVC), "service")),
                 Map.entry(Kind.SERVICE_KIND, entry(pen -> pen.icon(12, 1, 16, Icon.WEB, Token.SVC), "web server")),
                 Map.entry(Kind.SERVICE_KIND, entry(pen -> pen.icon(12, 1, 16, Icon.DATABASE, Token.SVC), "database")),

@@ -122,11 +122,6 @@ public final class Pen {
         return view.isFull() ? RADIUS : 0;
     }
 
-    /// The bar of colour at the left edge, which says the kind.
-    public void bar(double width, Ink ink) {
-        fill(0, 0, width, height(), ink);
-    }
-
     public void brackets(Ink ink, double arm, double px) {
         shapes.add(new Shape.Brackets(box, ink, arm * unit, px));
     }

@@ -42,7 +42,7 @@ class MiniatureTest {
                         Optional.empty(),
                         Optional.empty(), Optional.of("10.0.9.11"), "admin", false, Optional.empty(), Infrastructure.NONE);
         assertThat(Miniature.of(PlannedCluster.of(plan)).shapes())
-                .filteredOn(shape -> shape instanceof Shape.Fill fill && fill.ink() == Token.VM).hasSize(2);
+                .filteredOn(shape -> shape instanceof Shape.Fill fill && fill.ink() == Token.GUEST_SOFT).hasSize(2);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.quorate.drawing.scene.NetworkColours;
 
 class PaletteTest {
 
-    private static final List<Token> SURFACES = List.of(Token.PANEL, Token.SUNKEN, Token.CANVAS, Token.SITE, Token.RACK, Token.HOST, Token.VM,
+    private static final List<Token> SURFACES = List.of(Token.PANEL, Token.SUNKEN, Token.CANVAS, Token.SITE, Token.RACK, Token.HOST, Token.GUEST_SOFT,
             Token.SERVICE, Token.NOTE, Token.MEMBER_SOFT, Token.GUEST_SOFT, Token.OPAQUE_SOFT, Token.RECOVER_SOFT);
     private static final List<Token> ROLES_AND_STATES = List.of(Token.MEMBER, Token.REMOTE, Token.GUEST, Token.ERROR, Token.WARNING, Token.OK,
             Token.RECOVER);
@@ -28,7 +28,7 @@ class PaletteTest {
 
     static Stream<Arguments> pairs() {
         Stream<Arguments> writing = SURFACES.stream().flatMap(ground -> Stream.of(Arguments.of(Token.INK, ground, 4.5), Arguments.of(Token.MUTED, ground, 4.5)));
-        Stream<Arguments> kinds = KINDS.stream().flatMap(kind -> Stream.of(Arguments.of(kind, Token.HOST, 4.5), Arguments.of(kind, Token.VM, 4.5)));
+        Stream<Arguments> kinds = KINDS.stream().flatMap(kind -> Stream.of(Arguments.of(kind, Token.HOST, 4.5), Arguments.of(kind, Token.GUEST_SOFT, 4.5)));
         Stream<Arguments> letters = Stream.of(Token.MEMBER, Token.POWER, Token.RECOVER)
                 .flatMap(ground -> Stream.of(Arguments.of(Token.ON_FILL, ground, 4.5), Arguments.of(Token.HOST, ground, 4.5)));
         Stream<Arguments> networks = NETWORKS.stream().flatMap(network -> Stream.of(Token.HOST, Token.RACK, Token.SITE, Token.CANVAS)
@@ -40,7 +40,7 @@ class PaletteTest {
                 Arguments.of(Token.WARNING, Token.PANEL, 4.5), Arguments.of(Token.FAILED_INK, Token.FAILED, 4.5), Arguments.of(Token.ACCENT, Token.SEL_ROW, 4.5),
                 Arguments.of(Token.ACCENT_INK, Token.ACCENT, 4.5), Arguments.of(Token.INK, Token.FAILED, 4.5));
         Stream<Arguments> links = LINKS.stream().flatMap(link -> Stream.of(Token.CANVAS, Token.SITE, Token.RACK).map(ground -> Arguments.of(link, ground, 3.0)));
-        Stream<Arguments> borders = Stream.of(Arguments.of(Token.HOST_LINE, Token.HOST, 3.0), Arguments.of(Token.VM_LINE, Token.VM, 3.0),
+        Stream<Arguments> borders = Stream.of(Arguments.of(Token.HOST_LINE, Token.HOST, 3.0), Arguments.of(Token.VM_LINE, Token.CANVAS, 3.0),
                 Arguments.of(Token.SERVICE_LINE, Token.SERVICE, 3.0), Arguments.of(Token.NOTE_LINE, Token.NOTE, 3.0), Arguments.of(Token.FIELD_LINE, Token.FIELD, 3.0));
         return Stream.of(writing, kinds, letters, networks, soft, severities, links, borders).flatMap(group -> group);
     }
