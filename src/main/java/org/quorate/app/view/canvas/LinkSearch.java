@@ -20,6 +20,8 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.drop.Linking;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Statement;
+import org.quorate.drawing.shape.View;
+import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
@@ -39,6 +41,7 @@ final class LinkSearch {
 
     /// Asks with what an element is to be linked.
     void open(ElementId from) {
+        showSingleCables(from);
         Point2D place = beside(from);
         List<Link> links = view.linksOf(from);
         ask("Type the name of the object to connect to", place, text -> {
@@ -50,6 +53,14 @@ final class LinkSearch {
             // A typed name means the object, although existing lines to it match too.
             return text.isEmpty() ? Stream.concat(lines, objects) : Stream.concat(objects, lines);
         });
+    }
+
+    /// The overview has only bundles, so the view zooms in on a card whose cables are wanted.
+    private void showSingleCables(ElementId id) {
+        Placed card = model.shown().show(id).filter(box -> !box.box().cabling().ports().isEmpty()).orElse(null);
+        if (card != null && model.seen().detail().isOverview()) {
+            model.look(model.viewport().zoomedTo(View.LEAST_FULL).centred(card.bounds().centerX(), card.bounds().centerY()));
+        }
     }
 
     /// With several selected cards, a cable is moved at once, because selecting it would end their selection.
