@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Prospect;
@@ -107,6 +108,14 @@ class PictureLawTest {
         Reading failed = failing(scene, "host:node06", WHAT_IF.get(1));
         assertThat(failed.visible).contains("guest06: node06 → node07", "node01");
         assertThat(failed.texts(BoxId.of(ElementId.of("node06")))).contains("node06", "guest06", "guest22", "guest38", "guest54");
+    }
+
+    @Test
+    void movedGuestsKeepTheirNamesWhenTheFailedHostsHaveNoRoomForWords() throws Exception {
+        Reading failed = failing(Scene.of(FixedDesigns.named("scale-out-16-64-64")), "rack-b", canvas(856, 420));
+
+        assertThat(failed.scene.seen(failed.list.view()).detail().changes()).isEqualTo(Detail.Changes.NAMED);
+        failed.hasOneLevel().hasReadableSize().namesWhatChanged();
     }
 
     @Test

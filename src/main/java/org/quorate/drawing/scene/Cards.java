@@ -38,7 +38,11 @@ final class Cards {
     Cards(Arrangement arrangement, Directory directory, ChangedBoxes changed, Detail detail) {
         this.arrangement = arrangement;
         this.directory = directory;
-        this.changed = detail.keepsChanged() ? changed : ChangedBoxes.NONE;
+        this.changed = switch (detail.changes()) {
+            case EXPLAINED -> changed;
+            case NAMED -> new ChangedBoxes(changed.named(), changed.moves(), Map.of(), Map.of());
+            case MARKED -> ChangedBoxes.NONE;
+        };
         this.detail = detail;
     }
 

@@ -7,17 +7,27 @@ import org.quorate.layout.Box.Kind;
 
 /// States what one picture shows. It applies to all objects of a kind.
 ///
-/// @param depth        the innermost objects that have their names
-/// @param keepsChanged whether failed and moved objects have their names even if their kind is only counted
-/// @param extras       the further texts for which every box of their kind has room
-public record Detail(Level level, Depth depth, boolean keepsChanged, Set<Extra> extras) {
-    static final Detail DETAILED = new Detail(Level.DETAILED, Depth.SERVICES, true, Set.of());
-    static final Detail NAMES = new Detail(Level.NAMES, Depth.SERVICES, true, Set.of());
+/// @param depth   the innermost objects that have their names
+/// @param changes the room that failed and moved objects get, even if their kind is only counted
+/// @param extras  the further texts for which every box of their kind has room
+public record Detail(Level level, Depth depth, Changes changes, Set<Extra> extras) {
+    static final Detail DETAILED = new Detail(Level.DETAILED, Depth.SERVICES, Changes.EXPLAINED, Set.of());
+    static final Detail NAMES = new Detail(Level.NAMES, Depth.SERVICES, Changes.EXPLAINED, Set.of());
     /// The overviews in the order of preference. Cables lose their labels before any object loses its name.
     static final List<Detail> OVERVIEWS = List.of(
-            new Detail(Level.OVERVIEW, Depth.SERVICES, true, Set.of(Extra.PORT_NETWORKS)),
-            overview(Depth.SERVICES, true), overview(Depth.GUESTS, true), overview(Depth.HOSTS, true), overview(Depth.STACKS, true),
-            overview(Depth.RACKS, true), overview(Depth.HOSTS, false), overview(Depth.STACKS, false), overview(Depth.RACKS, false));
+            new Detail(Level.OVERVIEW, Depth.SERVICES, Changes.EXPLAINED, Set.of(Extra.PORT_NETWORKS)),
+            overview(Depth.SERVICES, Changes.EXPLAINED), overview(Depth.GUESTS, Changes.EXPLAINED),
+            overview(Depth.HOSTS, Changes.EXPLAINED), overview(Depth.HOSTS, Changes.NAMED),
+            overview(Depth.STACKS, Changes.EXPLAINED), overview(Depth.RACKS, Changes.EXPLAINED), overview(Depth.RACKS, Changes.NAMED),
+            overview(Depth.HOSTS, Changes.MARKED), overview(Depth.STACKS, Changes.MARKED), overview(Depth.RACKS, Changes.MARKED));
+
+    public enum Changes {
+        /// They have their names. A host also states its condition, and outlines the guests that have left.
+        EXPLAINED,
+        NAMED,
+        /// Too many have changed for their names.
+        MARKED
+    }
 
     /// Names give way to counts from the inside.
     public enum Depth {
@@ -37,8 +47,8 @@ public record Detail(Level level, Depth depth, boolean keepsChanged, Set<Extra> 
         extras = Set.copyOf(extras);
     }
 
-    private static Detail overview(Depth depth, boolean keepsChanged) {
-        return new Detail(Level.OVERVIEW, depth, keepsChanged, Set.of());
+    private static Detail overview(Depth depth, Changes changes) {
+        return new Detail(Level.OVERVIEW, depth, changes, Set.of());
     }
 
     /// Whether the objects of a kind have their names. Otherwise they are counted.

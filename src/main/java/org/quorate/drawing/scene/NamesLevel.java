@@ -74,7 +74,7 @@ final class NamesLevel {
         }
         Set<Detail.Extra> extras = EnumSet.allOf(Detail.Extra.class);
         extras.removeIf(extra -> zoom < extrasFrom.getOrDefault(extra, 0.0));
-        return Optional.of(new Detail(Level.NAMES, Detail.Depth.SERVICES, true, extras));
+        return Optional.of(new Detail(Level.NAMES, Detail.Depth.SERVICES, Detail.Changes.EXPLAINED, extras));
     }
 
     /// Low and narrow boxes grow into the gaps around them, so that they keep their names.

@@ -79,8 +79,8 @@ final class Zooms {
     synchronized OverviewPlan plan(View view) {
         List<OverviewPlan> tried = new ArrayList<>();
         for (Detail detail : Detail.OVERVIEWS) {
-            if (!detail.keepsChanged() && changed.named().isEmpty()) {
-                break;
+            if (detail.changes() != Detail.Changes.EXPLAINED && changed.named().isEmpty()) {
+                continue;
             }
             OverviewPlan plan = plan(detail, false);
             tried.add(plan);

@@ -14,6 +14,7 @@ import javafx.scene.layout.Region;
 import org.quorate.analysis.Part;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.UsualFailure;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.widget.control.Popups;
 import org.quorate.layout.BoxId;
@@ -83,7 +84,7 @@ public final class EventMenu {
             return Optional.empty();
         }
         Set<Part> failed = condition.get().map(ClusterCondition::failed).orElse(Set.of());
-        return Optional.of(failed.contains(part) ? new Event.Return(part) : PlannedEvents.usualFailure(session.facts(), part));
+        return Optional.of(failed.contains(part) ? new Event.Return(part) : UsualFailure.of(session.facts(), part));
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {

@@ -201,11 +201,6 @@ final class PlannedEvents {
         return all;
     }
 
-    /// A VM that the cluster manages crashes and can restart. Any other object stays down.
-    static Event usualFailure(Facts facts, Part part) {
-        return facts.nodes().role(part.element()).isManaged() ? new Event.Crash(part) : new Event.Fail(part);
-    }
-
     private static boolean canCrash(Element element) {
         return element instanceof VirtualMachine || element instanceof Resource;
     }

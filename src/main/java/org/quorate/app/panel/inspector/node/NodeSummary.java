@@ -14,6 +14,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
 import org.quorate.app.document.Meaning;
+import org.quorate.app.document.UsualFailure;
 import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
@@ -25,7 +26,6 @@ import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
@@ -91,7 +91,8 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
             return List.of(new Effect("mdi2a-alert-octagon", whatIf.refusal().get() + "."));
         }
         Outcome outcome =
-                Predictions.of(whatIf).next(whatIf.running(), List.of(new Event.Fail(Part.of(node.machine().orElse(node.element())))));
+                Predictions.of(whatIf).next(whatIf.running(),
+                        List.of(UsualFailure.of(facts, Part.of(node.machine().orElse(node.element())))));
         List<Effect> effects = new ArrayList<>();
         if (node.isClusterNode()) {
             effects.add(new Effect("mdi2s-scale-balance", quorum(facts, outcome)));

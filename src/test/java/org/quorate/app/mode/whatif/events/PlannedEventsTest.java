@@ -13,6 +13,7 @@ import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Part;
+import org.quorate.app.document.UsualFailure;
 import org.quorate.designfile.DesignFile;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Design;
@@ -165,8 +166,8 @@ class PlannedEventsTest {
     @Test
     void aManagedVmCrashesUnlessItIsDestroyed() throws Exception {
         ElementId vm = id(VirtualMachine.class, "guest1");
-        assertThat(PlannedEvents.usualFailure(facts, Part.of(vm))).isEqualTo(new Event.Crash(Part.of(vm)));
-        assertThat(PlannedEvents.usualFailure(facts, Part.of(id(Host.class, "node1")))).isInstanceOf(Event.Fail.class);
+        assertThat(UsualFailure.of(facts, Part.of(vm))).isEqualTo(new Event.Crash(Part.of(vm)));
+        assertThat(UsualFailure.of(facts, Part.of(id(Host.class, "node1")))).isInstanceOf(Event.Fail.class);
         assertThat(after().of(vm)).contains(new EventChoice.Play("Destroy", new Event.Fail(Part.of(vm))));
     }
 }
