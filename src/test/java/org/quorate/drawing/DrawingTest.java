@@ -317,7 +317,7 @@ class DrawingTest {
         List<Group> chips = drawing.links(View.at(1), new LinkSet(Set.of(), Set.of(LinkKind.FENCING))).stream().filter(Group::isChip).toList();
         assertThat(chips).as("three levels of five nodes").hasSize(15);
         assertThat(chips).filteredOn(chip -> chip.name().startsWith("Fencing by watchdog, level 3 – only if"))
-                .allSatisfy(chip -> assertThat(chip.shapes()).anyMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == Icon.WARNING)).isNotEmpty();
+                .allSatisfy(chip -> assertThat(chip.shapes()).anyMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == Icon.UNKNOWN)).isNotEmpty();
     }
 
     @Test

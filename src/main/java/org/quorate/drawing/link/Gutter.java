@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -71,7 +72,7 @@ final class Gutter {
     }
 
     private List<Point> fromPdu(Rect pdu, int lane) {
-        boolean isFirstInRow = pdu.x() < rack.x() + Sizes.GUTTER + px(1);
+        boolean isFirstInRow = pdu.x() < rack.x() + Math.max(Sizes.GUTTER, px(Pixels.GUTTER)) + px(1);
         double top = pdu.x() + Math.min(px(8), pdu.width() / 2);
         return isFirstInRow ? List.of(new Point(pdu.x(), pdu.centerY()), new Point(x(lane), pdu.centerY()))
                 : List.of(new Point(top, pdu.y()), new Point(top, foot(lane)), new Point(x(lane), foot(lane)));

@@ -27,8 +27,6 @@ final class OverviewPlan {
     private static final double MOST_GROWTH = 1.3;
     /// The lines of a place seldom all pass one point. If they do, the router narrows the tracks.
     private static final int MOST_TRACKS = 10;
-    /// The space left of the hosts for power lines, fencing lines and the arrows of a what-if.
-    private static final double GUTTER = 18;
 
     private final Arrangement arrangement;
     private final Cards cards;
@@ -87,7 +85,7 @@ final class OverviewPlan {
         Optional<Block> contents = contents(place);
         double padding = isNarrow ? PADDING - 1 : PADDING;
         boolean hasGutter = cards.detail().names(Kind.HOST) || cards.changed().named().contains(place.id());
-        double left = hasGutter && place.box().children(Kind.HOST).findAny().isPresent() ? GUTTER : padding;
+        double left = hasGutter && place.box().children(Kind.HOST).findAny().isPresent() ? Pixels.GUTTER : padding;
         int tracks = place.box().cabling().tracks();
         boolean hasUplinks = place.box().children(Kind.SWITCH).anyMatch(device -> !device.cabling().links().isEmpty());
         double top = heading.height() + (hasUplinks && !isNarrow ? Pixels.TRACK : 0);

@@ -221,11 +221,6 @@ public class LegibilityTest {
         assertThat(shapes).noneMatch(shape -> shape instanceof Shape.Fill fill && fill.rect().width() == 54);
     }
 
-    private static List<String> texts(Stream<Group> groups) {
-        return groups.flatMap(group -> group.shapes().stream()).filter(Shape.Text.class::isInstance)
-                .map(shape -> ((Shape.Text) shape).text()).toList();
-    }
-
     @Test
     void countedObjectsKeepTheMarkOfTheirFindings() {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());

@@ -48,7 +48,8 @@ public final class Printing {
 
     Printing(Drawing drawing, LinkSet links, TitleBlock title) {
         this(drawing.scene().arrangement().bounds(), (canvas, viewport, colours, dots) ->
-                new DrawingPainter(canvas, colours).paint(drawing, viewport, View.at(viewport.zoom()).in(viewport.shape()), links, colours, dots, false), title);
+                new DrawingPainter(canvas, colours)
+                        .paint(drawing, viewport, View.at(viewport.zoom()).in(viewport.shape()), links, colours, dots, false), title);
     }
 
     /// For a drawing that is the same at every zoom.
