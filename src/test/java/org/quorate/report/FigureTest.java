@@ -49,11 +49,11 @@ class FigureTest {
         List<String> sections = sections(eightSites());
 
         assertThat(sections).hasSize(1 + 8);
-        assertThat(sections.get(2)).contains(">h21<", ">sw2<", ">lan<").doesNotContain(">h11<");
+        assertThat(sections.get(2)).contains(">h21<", ">sw2<", ">lan → sw2<").doesNotContain(">h11<");
     }
 
     @Test
     void aDiagramWithPortLabelsIsTheOnlyOne() {
-        assertThat(sections(CabledDesigns.design("mirrored-rooms"))).singleElement().asString().contains(">BMC<");
+        assertThat(sections(CabledDesigns.design("mirrored-rooms"))).singleElement().asString().contains(">BMC → ");
     }
 }

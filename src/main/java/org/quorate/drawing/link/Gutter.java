@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.drawing.scene.Scene;
-import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -28,6 +27,7 @@ final class Gutter {
     private final Rect rack;
     /// The PDU of each lane, from the cards outwards.
     private final List<BoxId> lanes;
+    private final List<Placed> contents;
     private final List<Rect> cards;
     /// The left edge of the cards and PDUs, which a folded rack moves.
     private final double left;
@@ -38,12 +38,12 @@ final class Gutter {
         this.view = view;
         this.rack = rack.bounds();
         lanes = scene.arrangement().children(rack.id()).stream().filter(child -> child.kind() == Kind.PDU).map(Placed::id).toList();
-        List<Placed> children = scene.seen(view).children(rack);
-        cards = children.stream().filter(child -> child.kind() != Kind.PDU && child.kind() != Kind.SWITCH).map(Placed::footprint).toList();
-        left = children.stream().filter(child -> child.kind() != Kind.SWITCH).mapToDouble(child -> child.bounds().x())
+        contents = scene.seen(view).children(rack);
+        cards = contents.stream().filter(child -> child.kind() != Kind.PDU && child.kind() != Kind.SWITCH).map(Placed::footprint).toList();
+        left = contents.stream().filter(child -> child.kind() != Kind.SWITCH).mapToDouble(child -> child.bounds().x())
                 .reduce(this.rack.x() + Sizes.GUTTER, Math::min);
         lowestCard = cards.stream().mapToDouble(Rect::bottom).max().orElse(this.rack.y());
-        highestPdu = children.stream().filter(child -> child.kind() == Kind.PDU).mapToDouble(pdu -> pdu.bounds().y()).min()
+        highestPdu = contents.stream().filter(child -> child.kind() == Kind.PDU).mapToDouble(pdu -> pdu.bounds().y()).min()
                 .orElse(this.rack.bottom());
     }
 
@@ -72,7 +72,8 @@ final class Gutter {
     }
 
     private List<Point> fromPdu(Rect pdu, int lane) {
-        boolean isFirstInRow = pdu.x() < rack.x() + Math.max(Sizes.GUTTER, px(Pixels.GUTTER)) + px(1);
+        boolean isFirstInRow = contents.stream().map(Placed::bounds)
+                .noneMatch(other -> other.right() <= pdu.x() && other.y() < pdu.centerY() && pdu.centerY() < other.bottom());
         double top = pdu.x() + Math.min(px(8), pdu.width() / 2);
         return isFirstInRow ? List.of(new Point(pdu.x(), pdu.centerY()), new Point(x(lane), pdu.centerY()))
                 : List.of(new Point(top, pdu.y()), new Point(top, foot(lane)), new Point(x(lane), foot(lane)));

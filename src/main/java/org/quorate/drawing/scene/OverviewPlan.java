@@ -21,6 +21,8 @@ import org.quorate.layout.Rect;
 /// on one bundle card above or beside them.
 final class OverviewPlan {
     private static final double PADDING = 3;
+    /// The space left of the hosts for power lines, fencing lines and the arrows of a what-if.
+    private static final double GUTTER = 18;
     /// The visible part of a site link beside its label.
     private static final double LEG = 3 * Pixels.TRACK;
     /// The contents of a place grow to at most this multiple of their natural size.
@@ -85,7 +87,7 @@ final class OverviewPlan {
         Optional<Block> contents = contents(place);
         double padding = isNarrow ? PADDING - 1 : PADDING;
         boolean hasGutter = cards.detail().names(Kind.HOST) || cards.changed().named().contains(place.id());
-        double left = hasGutter && place.box().children(Kind.HOST).findAny().isPresent() ? Pixels.GUTTER : padding;
+        double left = hasGutter && place.box().children(Kind.HOST).findAny().isPresent() ? GUTTER : padding;
         int tracks = place.box().cabling().tracks();
         boolean hasUplinks = place.box().children(Kind.SWITCH).anyMatch(device -> !device.cabling().links().isEmpty());
         double top = heading.height() + (hasUplinks && !isNarrow ? Pixels.TRACK : 0);

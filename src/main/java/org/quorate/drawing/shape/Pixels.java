@@ -18,8 +18,6 @@ public final class Pixels {
     /// The side of an icon or a mark, and the width that it takes beside a name.
     public static final double ICON = 11;
     public static final double SLOT = 13;
-    /// The space left of the hosts in the overview, for power lines, fencing lines and the arrows of a what-if.
-    public static final double GUTTER = 18;
     /// The distance between parallel lines of the overview.
     public static final double TRACK = 4;
     /// The space below the badges of a host, which keeps them clear of the thick border of a state.
