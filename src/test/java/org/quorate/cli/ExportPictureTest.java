@@ -69,7 +69,7 @@ class ExportPictureTest {
     void theGoalsViewIsDrawnInEachPictureFormat(@TempDir Path folder) {
         String design = "src/test/resources/paths/san-one-switch.yaml";
         assertThat(Answer.to("export", design, "--format", "svg", "--view", "goals").out())
-                .contains(">shop<", ">Stops<", ">sw-san<", ">Nodes<", ">3 votes, 2 required<", ">Kept<", ">Level 1<", ">BMC<");
+                .contains(">shop<", ">Stops<", ">sw-san<", ">Cluster nodes<", ">3 votes, 2 required<", ">Kept<", ">Level 1<", ">BMC<");
         for (String format : List.of("png", "pdf")) {
             Path file = folder.resolve("goals." + format);
             assertThat(Answer.to("export", design, "--format", format, "--view", "goals", "-o", file.toString()).code()).isZero();
