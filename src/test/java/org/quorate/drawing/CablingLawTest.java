@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.designfile.DesignText;
@@ -47,7 +48,11 @@ class CablingLawTest {
     private static final String OPEN = "open";
 
     static LongStream seeds() {
-        return LongStream.range(0, 1000);
+        return LongStream.range(0, 100);
+    }
+
+    static LongStream moreSeeds() {
+        return LongStream.range(100, 1000);
     }
 
     static List<Path> samples() throws IOException {
@@ -60,6 +65,13 @@ class CablingLawTest {
     @MethodSource("seeds")
     void holdsForRandomDesigns(long seed) throws Exception {
         new Reading(DesignText.parse("random.yaml", RandomCabling.design(seed)).design()).check();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("moreSeeds")
+    void holdsForMoreRandomDesigns(long seed) throws Exception {
+        holdsForRandomDesigns(seed);
     }
 
     @ParameterizedTest

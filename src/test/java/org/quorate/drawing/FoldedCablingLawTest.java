@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,8 +56,21 @@ class FoldedCablingLawTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void randomDesignsAreRightAndComplete(long seed) throws Exception {
-        Scene scene = Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
-        new Reading(scene, seed % 4 < 2 ? 0.01 : 0.35).isRight().isComplete();
+        new Reading(randomScene(seed), seed % 4 < 2 ? 0.01 : 0.35).isRight().isComplete();
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void randomDesignsAreRightAndCompleteAtEachZoom(long seed) throws Exception {
+        Scene scene = randomScene(seed);
+        for (double zoom : new double[] {0.01, 0.2, 0.29, 0.35}) {
+            new Reading(scene, zoom).isRight().isComplete();
+        }
+    }
+
+    private static Scene randomScene(long seed) throws Exception {
+        return Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
     }
 
     @ParameterizedTest

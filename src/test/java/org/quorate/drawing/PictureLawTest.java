@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,7 +70,19 @@ class PictureLawTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("quorate.pictures", 8));
+        return LongStream.range(0, 8);
+    }
+
+    static LongStream moreSeeds() {
+        return LongStream.range(8, 60);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("moreSeeds")
+    void moreRandomDesignsHaveOneLevel(long seed) throws Exception {
+        randomClustersHaveOneLevel(seed);
+        randomHardwareHasOneLevel(seed);
     }
 
     @ParameterizedTest

@@ -98,20 +98,27 @@ final class CoverageCheck {
         if (fencing.devices().isEmpty() && !facts.fencing().isKnown()) {
             return Cell.of(Status.UNKNOWN, "The fence devices of the cluster are unknown.");
         }
-        Verdict verdict = verdict(node, fencing);
+        List<FencingMatrix.Way> ways = ways(node);
+        Verdict verdict = verdict(ways, fencing).orElse(null);
+        if (verdict == null) {
+            return Cell.of(Status.UNKNOWN, "The simulation fences " + node.name() + " without any of its fencing levels.");
+        }
         List<String> explained = verdict.kind() == Verdict.Kind.WORKS ? reasons
                 : Stream.concat(reasons.stream(), Stream.of("Verdict of this level: " + verdict.text() + ".")).toList();
-        return doubt(node, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
+        return doubt(ways, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
                 .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, level,
                         Optional.of(target.steps().getLast().typical()), explained, unitIsDown, verdict));
     }
 
+    private List<FencingMatrix.Way> ways(Node node) {
+        return facts.fencingMatrix().row(node.name()).orElse(null) instanceof FencingMatrix.ByDevice row
+                ? NodeFencing.rowOf(facts, row).ways() : List.of();
+    }
+
     /// The engine assumes that a level's conditions hold, so the matrix must supply them. Without a device, the watchdog has fenced.
-    private Verdict verdict(Node node, FencingOutcome fencing) {
+    private static Optional<Verdict> verdict(List<FencingMatrix.Way> ways, FencingOutcome fencing) {
         List<String> devices = fencing.devices().isEmpty() ? List.of(Fencing.WATCHDOG) : fencing.devices();
-        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node.name()))
-                .flatMap(row -> NodeFencing.rowOf(facts, row).ways().stream()).filter(way -> way.devices().equals(devices))
-                .map(FencingMatrix.Way::verdict).findFirst().orElse(Verdict.WORKS);
+        return ways.stream().filter(way -> way.devices().equals(devices)).map(FencingMatrix.Way::verdict).findFirst();
     }
 
     /// The number of the level in the setup. The node may have no fencing topology, or keep other indexes.
@@ -122,9 +129,8 @@ final class CoverageCheck {
     }
 
     /// The engine assumes that unspecified parts work. That is no answer where the failure concerns exactly these parts.
-    private Optional<Verdict.Reason> doubt(Node node, Failure failure, FencingOutcome fencing) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node.name())).flatMap(row -> row.ways().stream())
-                .flatMap(way -> way.cells().stream()).filter(cell -> fencing.devices().contains(cell.device()))
+    private static Optional<Verdict.Reason> doubt(List<FencingMatrix.Way> ways, Failure failure, FencingOutcome fencing) {
+        return ways.stream().flatMap(way -> way.cells().stream()).filter(cell -> fencing.devices().contains(cell.device()))
                 .flatMap(cell -> cell.verdict().reasons().stream())
                 .filter(reason -> reason.cause() == Verdict.Cause.TARGETS_UNKNOWN
                         || failure == Failure.NETWORK && reason.cause() == Verdict.Cause.NETWORK_UNKNOWN

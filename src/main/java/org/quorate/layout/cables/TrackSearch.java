@@ -25,11 +25,9 @@ final class TrackSearch {
     private static final double QUICK_GREED = 1.6;
     private static final int MOST_STEPS = 60_000;
     private static final int MOST_STEPS_IN_ALL = 1_500_000;
-    private static final int QUICK_STEPS = 25_000;
     private static final int QUICK_STEPS_IN_ALL = 150_000;
 
     private final TrackGrid grid;
-    private final int mostSteps;
     private int stepsLeft;
     private int searches;
     private final double greed;
@@ -44,7 +42,6 @@ final class TrackSearch {
     /// @param isQuick whether the result is needed within a frame
     TrackSearch(TrackGrid grid, boolean isQuick) {
         greed = isQuick ? QUICK_GREED : GREED;
-        mostSteps = isQuick ? QUICK_STEPS : MOST_STEPS;
         stepsLeft = isQuick ? QUICK_STEPS_IN_ALL : MOST_STEPS_IN_ALL;
         this.grid = grid;
         this.isQuick = isQuick;
@@ -99,7 +96,7 @@ final class TrackSearch {
 
         Optional<Path> from(List<Door> starts) {
             starts.forEach(door -> offer(door.porch(), door.axis(), door.toll(), door, null));
-            for (int steps = 0; steps < mostSteps && stepsLeft > 0 && !open.isEmpty(); steps++, stepsLeft--) {
+            for (int steps = 0; steps < MOST_STEPS && stepsLeft > 0 && !open.isEmpty(); steps++, stepsLeft--) {
                 Step step = open.remove();
                 if (step.end != null || lines.contains(step.at)) {
                     return Optional.of(path(step));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.Play;
@@ -30,5 +31,12 @@ class CapacityShortageTest {
                 .operation("big", "monitor", "30s");
         RuleVerdict.of("CAP-01", designs.demand("batch", "cpu", "6").design()).about("big", "batch");
         RuleVerdict.of("CAP-01", designs.demand("batch", "cpu", "4").design()).findsNothing();
+    }
+
+    @Test
+    void capacitiesAreMissingOnlyIfSomethingMustFit() {
+        Designs designs = Designs.cluster().nodes(3).fenceEach().resource("web");
+        assertThat(CapacityShortage.of(Facts.of(designs.design().topology())).missing()).isEmpty();
+        assertThat(CapacityShortage.of(Facts.of(designs.demand("web", "cpu", "2").design().topology())).missing()).isPresent();
     }
 }
