@@ -14,6 +14,7 @@ import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.simulate.whatif.timeline.StepChange;
 
 /// The boxes that a what-if step or a comparison has changed. Every level leaves room for their names.
 ///
@@ -26,9 +27,8 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
 
     /// The names of the two machines of a move.
     public record Move(String from, String to) {
-        /// Returns `guest06: node06 → node07`.
         public String caption(String name) {
-            return name + ": " + from + " → " + to;
+            return StepChange.moveCaption(name, from, to);
         }
     }
 

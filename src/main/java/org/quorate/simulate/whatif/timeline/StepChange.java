@@ -43,7 +43,7 @@ public record StepChange(List<String> moves, String sentence) {
             } else if (from.get().equals(start.place())) {
                 restarted.add(name(start));
             } else {
-                moves.add(move(name(start), from.get(), start.place()));
+                moves.add(moveCaption(name(start), from.get(), start.place()));
             }
         }
         List<String> sentences = new ArrayList<>();
@@ -63,7 +63,7 @@ public record StepChange(List<String> moves, String sentence) {
     static StepChange ofMigrations(List<RecoveryAction> migrations) {
         List<String> moves = new ArrayList<>();
         for (RecoveryAction migration : migrations) {
-            migration.fate().from().ifPresent(from -> moves.add(move(name(migration), from, migration.place())));
+            migration.fate().from().ifPresent(from -> moves.add(moveCaption(name(migration), from, migration.place())));
         }
         return new StepChange(moves, "Live migration is complete.");
     }
@@ -78,7 +78,7 @@ public record StepChange(List<String> moves, String sentence) {
                     .filter(action -> action.deed() == Deed.DEMOTE && action.fate().resource().equals(promotion.fate().resource()))
                     .map(RecoveryAction::place).toList();
             if (demoted.size() == 1 && !demoted.contains(promotion.place())) {
-                moves.add(move(promotion.fate().resource() + " (promoted)", demoted.getFirst(), promotion.place()));
+                moves.add(moveCaption(promotion.fate().resource() + " (promoted)", demoted.getFirst(), promotion.place()));
             }
         }
         return new StepChange(moves, sentence);
@@ -88,7 +88,8 @@ public record StepChange(List<String> moves, String sentence) {
         return action.primitive().guestNode().orElseGet(action.fate()::resourceLabel);
     }
 
-    private static String move(String name, String from, String to) {
+    /// Returns `guest06: node06 → node07`.
+    public static String moveCaption(String name, String from, String to) {
         return name + ": " + from + " → " + to;
     }
 }
