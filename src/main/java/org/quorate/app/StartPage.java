@@ -38,7 +38,7 @@ final class StartPage {
 
     private WelcomePage make() {
         WelcomePage made = new WelcomePage(work.actions(), this::recent, program.portraits(), program.themes().themeProperty(),
-                work.tasks(), new WelcomePage.Choices(open, files::beginWithSample, this::find, this::forget));
+                new WelcomePage.Choices(open, files::beginWithSample, this::find, this::forget));
         made.add(new LessonCards(program.attempts(), work.tasks(), learn));
         return made;
     }

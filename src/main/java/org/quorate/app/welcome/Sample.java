@@ -12,22 +12,25 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.text.DataFile;
+import org.quorate.text.Identifiers;
 
 /// The sample designs that the program contains. `pom.xml` copies them from `samples`.
 public enum Sample {
 
-    ROLES("three-roles-of-a-vm", "Three roles of a VM"),
-    TWO_NODES("two-node-qdevice", "Two nodes and a quorum device"),
-    THREE_NODES("three-node-remotes-guests", "Three nodes with remote and guest nodes"),
-    TWO_SITES("stretched-two-site", "A cluster across two sites"),
-    SCALE_OUT("scale-out-16-64-64", "16 cluster nodes, 64 guest nodes, 64 services");
+    ROLES("three-roles-of-a-vm", "Three roles of a VM", "a VM as cluster node, managed VM and guest node, beside a remote node"),
+    TWO_NODES("two-node-qdevice", "Two nodes and a quorum device", "a database with a floating IP address and a file system"),
+    THREE_NODES("three-node-remotes-guests", "Three nodes with remote and guest nodes", "three racks, and a service in each guest node"),
+    TWO_SITES("stretched-two-site", "A cluster across two sites", "a quorum device at a third site decides which one continues"),
+    SCALE_OUT("scale-out-16-64-64", "16 cluster nodes, 64 guest nodes, 64 services", "a large cluster that scales out with guest nodes");
 
     private final String resource;
     private final String title;
+    private final String summary;
 
-    Sample(String file, String title) {
+    Sample(String file, String title, String summary) {
         this.resource = "/samples/" + file + ".yaml";
         this.title = title;
+        this.summary = summary;
     }
 
     /// Returns an item for each sample.
@@ -44,10 +47,10 @@ public enum Sample {
     }
 
     /// Returns a button for the start page.
-    Button button(String summary, Consumer<Design> begin) {
-        Button button = new StartButton(new FontIcon("mdi2m-monitor"), title, summary, Labels.of("Sample", "start-detail"),
+    Button button(Consumer<Design> begin) {
+        Button button = new StartButton(new FontIcon("mdi2f-file-tree-outline"), title, summary, Labels.of("Open", "start-detail"),
                 () -> begin.accept(design()));
-        button.setId("welcome-sample");
+        button.setId("welcome-sample-" + Identifiers.of(this));
         button.setAccessibleText(title + ", " + summary);
         return button;
     }

@@ -24,19 +24,15 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.KeyNames;
-import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Copied;
 import org.quorate.app.widget.control.Icons;
-import org.quorate.app.widget.control.LabelledChoice;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.StartButton;
 import org.quorate.app.widget.theme.Theme;
-import org.quorate.blueprint.Distributions;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 
-/// The page at the start: begin, open, import; recent designs with their pictures, and templates. A page in the window, not a dialog.
+/// The page at the start: begin, open, import; recent designs with their pictures, and samples. A page in the window, not a dialog.
 public final class WelcomePage extends ScrollPane {
 
     private static final int RECENT = 3;
@@ -44,9 +40,6 @@ public final class WelcomePage extends ScrollPane {
     private static final double LEFT = 340;
     /// the least width of a card, with its gap
     private static final double RECENT_CARD = 290;
-    private static final double TEMPLATE_CARD = 340;
-    /// the least width at which its picture stands beside its words
-    private static final double WIDE_CARD = 500;
     /// below it everything stands in one column
     private static final double TWO_COLUMNS = 900;
     private static final String ON_A_NODE = "cibadmin -Q > cib.xml\ncp /etc/corosync/corosync.conf .";
@@ -60,8 +53,7 @@ public final class WelcomePage extends ScrollPane {
     private final VBox right = new VBox();
     private final HBox footer;
     private final TilePane recentCards = tiles();
-    private final TilePane templateCards = tiles();
-    private final LabelledChoice distribution = DistributionChoice.of("welcome-distribution");
+    private final VBox samples = new VBox();
     private final HBox recentHead = recentHead();
 
     /// What the page can start besides commands.
@@ -73,7 +65,7 @@ public final class WelcomePage extends ScrollPane {
     public record Choices(Consumer<Path> open, Consumer<Design> begin, Consumer<Path> find, Consumer<List<Path>> forget) {
     }
 
-    public WelcomePage(Actions actions, Supplier<List<Path>> recent, Portraits portraits, ObservableValue<Theme> theme, Tasks tasks, Choices choices) {
+    public WelcomePage(Actions actions, Supplier<List<Path>> recent, Portraits portraits, ObservableValue<Theme> theme, Choices choices) {
         this.actions = actions;
         this.recent = recent;
         this.portraits = portraits;
@@ -83,15 +75,18 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.NEW, "empty, from a form or for a workload", true),
+        left = new VBox(brand(), start(Command.NEW, "empty, or from a form or template", true),
                 start(Command.OPEN, "open a design file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);
         left.setMaxWidth(LEFT);
         right.getStyleClass().add("welcome-column");
         GridPane.setHgrow(right, Priority.ALWAYS);
-        Templates.all().forEach(template -> templateCards.getChildren().add(new TemplateCard(template, theme, tasks,
-                counts -> choices.begin().accept(template.create(counts, Distributions.defaults(distribution.getValue()))))));
+        samples.getStyleClass().add("welcome-column");
+        samples.getChildren().add(Labels.of("Samples", "welcome-section"));
+        for (Sample sample : Sample.values()) {
+            samples.getChildren().add(sample.button(choices.begin()));
+        }
         GridPane page = new GridPane();
         page.getStyleClass().add("welcome-page");
         page.add(left, 0, 0);
@@ -101,11 +96,7 @@ public final class WelcomePage extends ScrollPane {
             boolean narrow = width.doubleValue() < TWO_COLUMNS;
             GridPane.setConstraints(right, narrow ? 0 : 1, narrow ? 1 : 0);
         });
-        right.widthProperty().subscribe(width -> {
-            columns(recentCards, width.doubleValue(), RECENT_CARD, RECENT);
-            columns(templateCards, width.doubleValue(), TEMPLATE_CARD, 2);
-            templateCards.getChildren().forEach(card -> ((TemplateCard) card).setNarrow(templateCards.getPrefTileWidth() < WIDE_CARD));
-        });
+        right.widthProperty().subscribe(width -> columns(recentCards, width.doubleValue(), RECENT_CARD, RECENT));
         refresh();
     }
 
@@ -122,14 +113,7 @@ public final class WelcomePage extends ScrollPane {
         if (!files.isEmpty()) {
             right.getChildren().addAll(recentHead, recentCards);
         }
-        Label remark = Labels.of("No template has errors or warnings.", "muted");
-        remark.setPrefWidth(0);
-        remark.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(remark, Priority.ALWAYS);
-        HBox head = new HBox(16, Labels.of("Start from a template", "welcome-section"), remark, Labels.of("Distribution"), distribution);
-        head.setAlignment(Pos.CENTER_LEFT);
-        Button sample = Sample.ROLES.button("a VM as cluster node, managed VM and guest node, beside a remote node", choices.begin());
-        right.getChildren().addAll(sample, head, templateCards, footer);
+        right.getChildren().addAll(samples, footer);
     }
 
     private Node card(Path file) {

@@ -1,7 +1,6 @@
 package org.quorate.app.welcome;
 
 import java.util.Locale;
-import org.quorate.template.Parameter;
 import org.quorate.template.Template;
 
 /// Templates in words.
@@ -23,9 +22,4 @@ final class Words {
         };
     }
 
-    /// What a count counts, in few words: the description without its remark, where that is short.
-    static String count(Parameter parameter) {
-        String words = parameter.description().split(",")[0];
-        return words.length() <= (words.equals(parameter.description()) ? 26 : 20) ? words : parameter.name();
-    }
 }

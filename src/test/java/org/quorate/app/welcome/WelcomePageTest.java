@@ -8,16 +8,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import javafx.application.Platform;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Spinner;
-import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,12 +26,13 @@ import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Keys;
-import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.template.Parameter;
+import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -56,8 +54,7 @@ class WelcomePageTest {
         Actions actions = new Actions(new Keys(Map.of()));
         Arrays.stream(Command.values()).forEach(command -> actions.bind(command, () -> done.add(command.id())));
         portraits = new Portraits(folder.resolve("portraits"));
-        Tasks tasks = new Tasks(Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory()), Platform::runLater);
-        page = new WelcomePage(actions, () -> recent, portraits, new SimpleObjectProperty<>(Theme.LIGHT), tasks, new WelcomePage.Choices(
+        page = new WelcomePage(actions, () -> recent, portraits, new SimpleObjectProperty<>(Theme.LIGHT), new WelcomePage.Choices(
                 file -> done.add("open " + file.getFileName()), begun::add, file -> done.add("find " + file.getFileName()),
                 recent::removeAll));
         Stages.show(stage, new Scene(page, 980, 900));
@@ -73,7 +70,7 @@ class WelcomePageTest {
 
     @Test
     void theSampleShowsEachRoleOfAVmBesideARemoteNode(FxRobot robot) {
-        robot.clickOn("#welcome-sample");
+        robot.clickOn("#welcome-sample-roles");
 
         Facts facts = Facts.of(begun.getFirst().topology());
         assertThat(facts.topology().all(VirtualMachine.class).map(vm -> facts.nodes().role(vm.id())))
@@ -99,32 +96,27 @@ class WelcomePageTest {
     }
 
     @Test
-    @SuppressWarnings("unchecked")
-    void aTemplateIsCreatedWithItsNumbers(FxRobot robot) {
+    void templatesAreOfferedOnlyByNew(FxRobot robot) {
         fire(robot, "#welcome-" + Command.NEW.id());
+
         assertThat(done).containsExactly(Command.NEW.id());
-        Spinner<Integer> guests = robot.lookup("#template-three-node-remotes-guests #count-guests").queryAs(Spinner.class);
-        Frames.after(() -> guests.increment(3));
-        fire(robot, "#template-three-node-remotes-guests .card-words > HBox > .button");
-        assertThat(begun).singleElement().satisfies(design -> assertThat(design.topology().all(VirtualMachine.class)).hasSize(7));
-        assertThat(begun.getFirst().info().pacemaker()).contains("3.0.0");
+        assertThat(robot.lookup(".spinner").queryAll()).isEmpty();
     }
 
     @Test
-    @SuppressWarnings("unchecked")
-    void whatIsNoNumberLeavesTheTemplateAsItIs(FxRobot robot) {
-        Spinner<Integer> guests = robot.lookup("#template-three-node-remotes-guests #count-guests").queryAs(Spinner.class);
-        for (String typed : List.of("", "many", "3.5")) {
-            Frames.after(() -> {
-                guests.getEditor().setText(typed);
-                guests.commitValue();
-            });
-            fire(robot, "#template-three-node-remotes-guests .card-words > HBox > .button");
-            assertThat(begun.getLast().topology().all(VirtualMachine.class)).as(typed).hasSize(4);
-        }
-        Frames.after(() -> guests.getEditor().setText("6"));
-        Frames.after(guests::commitValue);
-        assertThat(guests.getValue()).isEqualTo(6);
+    void whatIsNoNumberLeavesACountAsItIs() {
+        List<Integer> counts = new ArrayList<>();
+        Parameter parameter = Templates.all().getFirst().parameters().getFirst();
+        Frames.after(() -> {
+            Spinner<Integer> count = CountField.of(parameter);
+            for (String typed : List.of("", "many", "3.5", "2")) {
+                count.getEditor().setText(typed);
+                count.commitValue();
+                counts.add(count.getValue());
+            }
+        });
+
+        assertThat(counts).containsExactly(1, 1, 1, 2);
     }
 
     @Test
@@ -152,16 +144,5 @@ class WelcomePageTest {
         Frames.after(button(robot, "Remove")::fire);
         assertThat(recent).isEmpty();
         assertThat(robot.lookup("#clear-recent").tryQuery()).isEmpty();
-    }
-
-    @Test
-    void twoTemplatesShareARowOnASmallScreen(FxRobot robot) {
-        Region first = robot.lookup("#template-two-node-qdevice").queryAs(Region.class);
-        Region second = robot.lookup("#template-three-node-remotes-guests").queryAs(Region.class);
-        Frames.after(() -> first.getScene().getWindow().setWidth(1280));
-        Frames.pass();
-        assertThat(second.getLayoutY()).isEqualTo(first.getLayoutY());
-        assertThat(second.getHeight()).isGreaterThanOrEqualTo(second.prefHeight(second.getWidth()));
-        assertThat(robot.lookup("cluster nodes at each site").tryQuery()).isPresent();
     }
 }
