@@ -25,8 +25,18 @@ public final class ClusterColumn {
 
     /// Whether a row of an included table names the cluster.
     public static boolean occursIn(List<TableChoices> tables, String cluster) {
-        return tables.stream().filter(TableChoices::included)
-                .anyMatch(table -> table.sheet().rows().stream().anyMatch(line -> belongsTo(cluster, table.mapping(), line)));
+        return names(tables).stream().anyMatch(name -> CellValues.isSameName(name, cluster));
+    }
+
+    /// Returns the clusters that the included tables name, each once.
+    public static List<String> names(List<TableChoices> tables) {
+        Map<String, String> names = new LinkedHashMap<>();
+        for (TableChoices table : tables.stream().filter(TableChoices::included).toList()) {
+            for (Line line : table.sheet().rows()) {
+                clusters(table.mapping(), line).forEach(name -> names.putIfAbsent(CellValues.nameKey(name), name));
+            }
+        }
+        return List.copyOf(names.values());
     }
 
     /// Excludes the rows of other clusters, and the rows that any table has for their machines.
@@ -114,7 +124,7 @@ public final class ClusterColumn {
     private static String severalClusters(List<String> names, SheetProblems problems) {
         return "is one of %d clusters%s. A design is one cluster, so all their nodes would share one quorum. "
                 .formatted(names.size(), problems.quoted(names).replaceFirst("^ ", ": "))
-                + "Import each cluster into its own design: use --cluster NAME, or exclude the other rows. "
+                + "Import each cluster into its own design: choose it (--cluster NAME), or exclude the other rows. "
                 + "If they are pairs of one cluster, map the column to pair.";
     }
 

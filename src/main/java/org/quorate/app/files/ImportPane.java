@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.geometry.Pos;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -25,6 +26,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.model.Design;
+import org.quorate.spreadsheet.ClusterColumn;
 import org.quorate.spreadsheet.RowPreview;
 import org.quorate.spreadsheet.SheetImport;
 import org.quorate.spreadsheet.SheetSelection;
@@ -36,6 +38,7 @@ import org.quorate.text.Names;
 final class ImportPane extends HBox {
 
     private static final double HEIGHT = 500;
+    private static final String ALL_ROWS = "All rows";
     /// The preview of more rows is computed in the background.
     private static final int QUICK_ROWS = 100;
 
@@ -48,6 +51,8 @@ final class ImportPane extends HBox {
     private final Map<Integer, TableForm> forms = new HashMap<>();
     private final Label summary = Labels.wrapped("", "strong");
     private final PreviewList preview = new PreviewList(this::include);
+    private final ComboBox<String> cluster = new ComboBox<>();
+    private final HBox clusterChoice = new HBox(8, new Label("Cluster to import"), cluster);
     private Optional<Outcome> shown = Optional.empty();
 
     private record Outcome(List<TableChoices> tables, SheetImport result, List<RowPreview> rows) {}
@@ -64,7 +69,14 @@ final class ImportPane extends HBox {
         summary.setId("csv-summary");
         summary.setMinHeight(USE_PREF_SIZE);
         VBox.setVgrow(preview, Priority.ALWAYS);
-        VBox right = new VBox(8, summary, preview, Labels.of("Empty cells keep their values. Nothing is deleted.", "muted"));
+        cluster.setId("csv-cluster");
+        cluster.setAccessibleText("Cluster to import");
+        cluster.getItems().add(ALL_ROWS);
+        cluster.setValue(ALL_ROWS);
+        cluster.valueProperty().subscribe((_, _) -> show());
+        clusterChoice.setAlignment(Pos.CENTER_LEFT);
+        clusterChoice.managedProperty().bind(clusterChoice.visibleProperty());
+        VBox right = new VBox(8, clusterChoice, summary, preview, Labels.of("Empty cells keep their values. Nothing is deleted.", "muted"));
         right.setPrefSize(540, HEIGHT);
         right.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
         ScrollPane left = new ScrollPane(sections);
@@ -152,8 +164,24 @@ final class ImportPane extends HBox {
         show();
     }
 
+    /// Returns the tables without the rows of the clusters that are not chosen.
+    private List<TableChoices> ofCluster() {
+        return cluster.getSelectionModel().getSelectedIndex() > 0 ? ClusterColumn.only(tables, cluster.getValue()) : tables();
+    }
+
+    private void listClusters() {
+        List<String> names = ClusterColumn.names(tables);
+        clusterChoice.setVisible(names.size() > 1);
+        if (!cluster.getItems().subList(1, cluster.getItems().size()).equals(names)) {
+            cluster.getSelectionModel().selectFirst();
+            cluster.getItems().remove(1, cluster.getItems().size());
+            cluster.getItems().addAll(names);
+        }
+    }
+
     private void show() {
-        List<TableChoices> wanted = tables();
+        listClusters();
+        List<TableChoices> wanted = ofCluster();
         if (wanted.stream().filter(TableChoices::included).mapToInt(table -> table.sheet().rows().size()).sum() <= QUICK_ROWS) {
             show(outcome(wanted));
         } else {
@@ -168,17 +196,17 @@ final class ImportPane extends HBox {
     }
 
     private void show(Outcome outcome) {
-        if (outcome.tables().equals(tables)) {
+        if (outcome.tables().equals(ofCluster())) {
             shown = Optional.of(outcome);
             summary.setText(obstacle().orElseGet(() -> summary(outcome.result(), outcome.rows())));
-            preview.show(tables, outcome.result().problems(), outcome.rows());
+            preview.show(outcome.tables(), outcome.result().problems(), outcome.rows());
         }
     }
 
     /// The design can be replaced while the dialog is open, for example by a change of its file.
     Design importedInto(Design present) {
-        return shown.filter(outcome -> outcome.tables().equals(tables) && present.equals(design)).map(Outcome::result)
-                .orElseGet(() -> SheetImport.of(present, Facts.of(present.topology()), tables)).design();
+        return shown.filter(outcome -> outcome.tables().equals(ofCluster()) && present.equals(design)).map(Outcome::result)
+                .orElseGet(() -> SheetImport.of(present, Facts.of(present.topology()), ofCluster())).design();
     }
 
     private static String summary(SheetImport result, List<RowPreview> rows) {

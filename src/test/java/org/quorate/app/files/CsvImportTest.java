@@ -148,4 +148,17 @@ class CsvImportTest {
         assertThat(summaries).extracting(text -> text.contains("No row is a cluster node")).containsExactly(true, false);
         assertThat(scrolls).containsExactly(0);
     }
+
+    @Test
+    void oneOfSeveralClustersIsChosen(TestWindow window) throws Exception {
+        window.dialogs().willOpen(Files.writeString(window.home().resolve("hosts.csv"),
+                "Name,Role,Cluster\na1,cluster node,east\na2,cluster node,east\nb1,cluster node,west\n"));
+        window.dialogs().willFill(pane -> ((ComboBox<?>) pane.lookup("#csv-cluster")).getSelectionModel().selectLast());
+        window.dialogs().willAnswer("Import");
+        window.run(Command.IMPORT_FILES);
+        window.settle();
+
+        assertThat(window.design().topology().all(ClusterNode.class)).extracting(Element::name).containsExactly("b1");
+        assertThat(window.design().topology().cluster().name()).isEqualTo("west");
+    }
 }
