@@ -68,6 +68,11 @@ public interface DesignView {
         return Optional.empty();
     }
 
+    /// Applies what the user has entered, before another view is shown. Returns false if a value is refused, so this view must stay.
+    default boolean leave() {
+        return true;
+    }
+
     /// Cancels a drag, and returns whether there was one.
     boolean cancelGesture();
 

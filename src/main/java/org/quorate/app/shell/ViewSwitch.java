@@ -3,6 +3,7 @@ package org.quorate.app.shell;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -37,7 +38,12 @@ public final class ViewSwitch extends HBox {
         SegmentedButton buttons = new SegmentedButton();
         buttons.getStyleClass().add("segments");
         buttons.setMinWidth(USE_PREF_SIZE);
-        views.forEach(command -> buttons.getButtons().add(button(actions.get(command))));
+        Runnable showView = () -> {
+            for (int i = 0; i < views.size(); i++) {
+                buttons.getButtons().get(i).setSelected(actions.get(views.get(i)).onProperty().get());
+            }
+        };
+        views.forEach(command -> buttons.getButtons().add(button(actions.get(command), showView)));
         choices.setId("tool-choice");
         choices.managedProperty().bind(choices.visibleProperty());
         choices.setGraphic(title);
@@ -51,7 +57,9 @@ public final class ViewSwitch extends HBox {
     }
 
     /// One button is on, and stays on at a second click. The arrow keys go to the next one.
-    private static ToggleButton button(Action action) {
+    ///
+    /// @param showView selects the button of the present view, which may have refused to leave
+    private static ToggleButton button(Action action, Runnable showView) {
         ToggleButton button = new ToggleButton(action.command().text(), new FontIcon(action.command().icon().orElseThrow()));
         button.setId("tool-" + action.command().id());
         button.getStyleClass().setAll("segment", "view-segment");
@@ -61,9 +69,10 @@ public final class ViewSwitch extends HBox {
         button.selectedProperty().subscribe(selected -> {
             if (selected && !action.onProperty().get()) {
                 action.run();
+                Platform.runLater(showView);
             }
         });
-        button.setOnAction(_ -> button.setSelected(true));
+        button.setOnAction(_ -> showView.run());
         return button;
     }
 

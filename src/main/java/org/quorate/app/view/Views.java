@@ -61,6 +61,13 @@ public final class Views extends BorderPane {
         }
     }
 
+    /// The user's own switch must not lose a value that is being entered.
+    private void choose(DesignView view) {
+        if (view == shown() || shown().leave()) {
+            show(view);
+        }
+    }
+
     /// Switches to the first view and stays there, or allows the others again.
     public void pin(boolean on) {
         if (on) {
@@ -78,7 +85,8 @@ public final class Views extends BorderPane {
 
     public void bind(Actions actions) {
         for (DesignView view : all) {
-            actions.bind(view.command(), new Handler(() -> show(view), () -> !pinned, Optional::empty, Optional.of(() -> shown() == view)));
+            actions.bind(view.command(),
+                    new Handler(() -> choose(view), () -> !pinned, Optional::empty, Optional.of(() -> shown() == view)));
             view.bind(actions);
         }
         shown.subscribe(actions::refresh);

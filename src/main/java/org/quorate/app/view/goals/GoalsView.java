@@ -127,6 +127,11 @@ public final class GoalsView implements DesignView {
     }
 
     @Override
+    public boolean leave() {
+        return details.leave();
+    }
+
+    @Override
     public boolean cancelGesture() {
         return false;
     }

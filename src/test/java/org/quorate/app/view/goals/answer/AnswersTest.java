@@ -10,6 +10,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -193,6 +194,12 @@ class AnswersTest {
         assertThat(currentCell()).contains("Any host");
         assertThat(window.labels("#goal-details .field-error")).anyMatch(reason -> !reason.isEmpty());
         assertThat(start.getText()).isEqualTo("soon");
+
+        window.clickOn("#tool-view-hardware");
+        window.settle();
+        assertThat(start.getScene()).as("another view is refused too").isNotNull();
+        assertThat(start.getText()).isEqualTo("soon");
+        assertThat(window.lookup("#tool-view-goals").queryAs(ToggleButton.class).isSelected()).isTrue();
 
         Frames.after(() -> start.setText("20"));
         window.clickOn("#goal-0-crash");
