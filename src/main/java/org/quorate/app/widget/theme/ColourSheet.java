@@ -17,9 +17,10 @@ final class ColourSheet {
     private ColourSheet() {
     }
 
-    /// A style sheet in a `data:` address, which needs no file.
+    /// A style sheet in a `data:` address, which needs no file. Popups get the colours themselves: they lose those of the window when
+    /// their owner leaves it.
     static String of(Palette palette) {
-        StringBuilder css = new StringBuilder(".root {\n");
+        StringBuilder css = new StringBuilder(".root, .context-menu, .tooltip {\n");
         for (Token token : Token.values()) {
             css.append("    ").append(variable(token)).append(": ").append(palette.color(token).hex()).append(";\n");
         }
