@@ -68,7 +68,9 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
             return Optional
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
         }
-        return exception(nodes).or(() -> unknown(nodes).stream().findFirst().map(fact -> fact + " unknown"));
+        // A tick has no condition beside it. The details name the cases that need two failures.
+        boolean works = nodes.stream().allMatch(node -> node.kind() == Kind.WORKS);
+        return exception(nodes).filter(_ -> !works).or(() -> unknown(nodes).stream().findFirst().map(fact -> fact + " unknown"));
     }
 
     /// Returns the facts about the fence devices that the design lacks, the most important one first.

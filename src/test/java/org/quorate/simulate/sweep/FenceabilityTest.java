@@ -14,6 +14,7 @@ import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.DesignText;
 import org.quorate.drawing.state.Shield;
 import org.quorate.model.Design;
 
@@ -114,5 +115,29 @@ class FenceabilityTest {
 
     private static Design sample(String name) throws Exception {
         return DesignFile.read(Path.of("samples", name + ".yaml")).design();
+    }
+
+    @Test
+    void aTickHasNoConditionBesideIt() throws Exception {
+        Fenceability answer = Fenceability.of(Facts.of(DesignText.parse("design.yaml", """
+                quorate: 4
+                topology:
+                  feeds: [{name: a}, {name: b}]
+                  networks: [{name: management, purpose: management}]
+                  switches: [{name: sw}]
+                  hosts:
+                    - {name: n1, controller: {address: 10.0.9.1, port: {network: management, through: sw}, power: b}, supplies: [{source: a}]}
+                    - {name: n2, controller: {address: 10.0.9.2, port: {network: management, through: sw}, power: b}, supplies: [{source: a}]}
+                cluster:
+                  name: c
+                  nodes: [{node: n1}, {node: n2}]
+                  resources:
+                    - {primitive: f1, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.1, pcmk_host_list: n1}}
+                    - {primitive: f2, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.2, pcmk_host_list: n2}}
+                """).design().topology()));
+
+        assertThat(answer.kind()).isEqualTo(Kind.WORKS);
+        assertThat(answer.text()).isEqualTo("2 of 2 can be fenced");
+        assertThat(answer.details()).contains("If the BMC fails too, n1 and n2 cannot be fenced.");
     }
 }
