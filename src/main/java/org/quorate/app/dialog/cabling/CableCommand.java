@@ -17,6 +17,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -43,11 +44,15 @@ public final class CableCommand {
     }
 
     public void bind(Actions actions) {
-        actions.bind(Command.CABLE, Handler.when(() -> session.design().topology().all(Host.class).findAny().isPresent(), this::open));
+        actions.bind(Command.CABLE, Handler.when(() -> session.design().topology().all(Machine.class).findAny().isPresent(), this::open));
     }
 
     private void open() {
         Design design = session.design();
+        if (design.topology().all(Host.class).findAny().isEmpty()) {
+            session.refuse("VMs have no cables of their own. Add their hosts first.");
+            return;
+        }
         CablingSetup setup = new CablingSetup(design, session.facts(), selection.ids());
         new CableDialog(design, setup, tasks, checker.apply(design)).ask(dialogs).ifPresent(this::commit);
     }

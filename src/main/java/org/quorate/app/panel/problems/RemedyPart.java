@@ -86,6 +86,9 @@ final class RemedyPart extends VBox {
         if (finding.counterexample().isPresent()) {
             return Optional.of(Command.VIEW_GOALS);
         }
+        if (finding.has(Trait.SINGLE_LINK)) {
+            return Optional.of(Command.CABLE);
+        }
         return FENCING.stream().anyMatch(finding::has) && !finding.has(Trait.FENCE_RACE) ? Optional.of(Command.FENCE_ALL)
                 : Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.has(Trait.NEEDS_ADDRESSES));
     }

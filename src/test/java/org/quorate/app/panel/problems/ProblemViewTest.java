@@ -9,9 +9,15 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.layout.VBox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 @ExtendWith(WindowExtension.class)
 class ProblemViewTest {
@@ -33,5 +39,13 @@ class ProblemViewTest {
 
         assertThat(remedied).singleElement().isSameAs(newest);
         assertThat(view.of(row("It is otherwise."))).isNotSameAs(first);
+    }
+
+    @Test
+    void aSingleLinkIsFixedInTheDialogForCables() {
+        Design design = Designs.cluster().hosts(2).addresses("node1", "10.0.0.1").addresses("node2", "10.0.0.2").design();
+
+        assertThat(new Checker(Rules.standard()).check(design, Facts.of(design.topology()), "NET-05"::equals).findings())
+                .map(RemedyPart::command).containsExactly(Optional.of(Command.CABLE));
     }
 }
