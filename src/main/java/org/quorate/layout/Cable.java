@@ -68,7 +68,9 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
             List<Port> ports = element instanceof VirtualMachine ? List.of() : Ports.of(element);
             List<Cable> cables = new ArrayList<>();
             for (Port port : ports) {
-                cables.add(cable(Part.port(element.id(), cables.size() + 1), port, networkName(port)));
+                int number = cables.size() + 1;
+                boolean isShared = element instanceof Host host && host.portSharedWithBmc().equals(Optional.of(number));
+                cables.add(cable(Part.port(element.id(), number), port, networkName(port) + (isShared ? " + " + BMC : "")));
             }
             if (element instanceof Host host) {
                 host.controller().filter(_ -> host.portSharedWithBmc().isEmpty())

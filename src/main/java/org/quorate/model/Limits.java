@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Finds what no analysis could finish: a resource that contains itself, deep nesting, too many instances, a pattern that backtracks.
+/// A BMC on a port that its host lacks could not be analysed either.
 /// Files that exceed a limit are refused, and so are such edits.
 public final class Limits {
 
@@ -40,6 +42,7 @@ public final class Limits {
         limits.checkNesting();
         limits.checkInstances();
         limits.checkPatterns();
+        limits.checkSharedPorts();
         return List.copyOf(limits.found);
     }
 
@@ -117,6 +120,15 @@ public final class Limits {
     private static String instances(String setting, String value) {
         return "%s is %s; Quorate supports at most %d instances. Set it to the number of instances that should run."
                 .formatted(setting, value, MOST_INSTANCES);
+    }
+
+    private void checkSharedPorts() {
+        for (Host host : topology.all(Host.class).toList()) {
+            host.controller().flatMap(ManagementController::sharedPort).filter(_ -> host.portSharedWithBmc().isEmpty())
+                    .ifPresent(number -> add(host, "sharedPort",
+                            "The BMC of %s shares port %d, but the host has %s. Specify one of its ports, or no shared port."
+                                    .formatted(host.name(), number, Count.of(host.ports().size(), "port"))));
+        }
     }
 
     private void checkPatterns() {

@@ -80,7 +80,7 @@ class FormatVersionTest {
             6 | scenarios: [{scenario: a, steps: [["return:a/gateway"]]}]
             1 | scenarios: [{scenario: a, steps: [["split:a/gateway"]]}]
             6 | topology: {hosts: [{name: a, interfaces: {eno1: 192.0.2.1/24}}]}
-            6 | topology: {hosts: [{name: a, controller: {sharedPort: 1}}]}
+            6 | topology: {networks: [{name: n, purpose: cluster}], hosts: [{name: a, controller: {sharedPort: 1}, ports: [{network: n}]}]}
             6 | topology: {virtualMachines: [{name: a, resolves: {b: 192.0.2.2}}]}
             1 | cluster: {nodes: [{entry: a, attributes: {room: 7}}]}
             5 | goals: [{survive: [cold-start]}]

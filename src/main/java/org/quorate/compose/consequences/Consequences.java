@@ -38,7 +38,8 @@ public final class Consequences {
         completed = UnitAddresses.keptTogether(completed);
         completed = Naming.keptDescriptive(completed, changedConstraints(before.topology(), edited.topology(), isNew));
         Design followed = completed.apply(before);
-        Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, edit.assumed()).then(NewLinks.added(before, followed));
+        Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, edit.assumed()).then(NewLinks.added(before, followed))
+                .then(PeerStorage.added(before.topology(), followed.topology()));
         return shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew));
     }
 

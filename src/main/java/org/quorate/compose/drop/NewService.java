@@ -112,8 +112,12 @@ public final class NewService {
     }
 
     private Verdict onNode(Node node) {
-        return new Verdict.Offers(new Location(draft, service.name(), fresh).on(service.name(), node, service.id()).stream()
-                .map(offer -> new Offer(offer.effect(), adding(offer.effect()).edit().then(offer.edit()), offer.shows())).toList());
+        Primitive created = node.kind() == Node.Kind.GUEST ? service : Location.sticky(draft, service);
+        Edit adding = Edit.put("Add service " + service.name(), created);
+        // The choice of a remote node's partner needs facts about the service.
+        Draft known = node.kind() == Node.Kind.REMOTE ? draft.next(adding.apply(draft.design())) : draft;
+        return new Verdict.Offers(new Location(known, service.name(), fresh).on(service.name(), node, service.id()).stream()
+                .map(offer -> new Offer(offer.effect(), adding.then(offer.edit()), offer.shows())).toList());
     }
 
     /// @param placed the other service, or the outermost resource around it

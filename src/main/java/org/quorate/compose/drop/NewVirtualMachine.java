@@ -27,13 +27,11 @@ import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
 
 /// Creates the virtual machines of the palette.
 final class NewVirtualMachine {
-
-    private static final String STICKINESS = "resource-stickiness";
 
     private final Draft draft;
 
@@ -43,22 +41,24 @@ final class NewVirtualMachine {
 
     Verdict guestNode(Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Host host && draft.role(host) == MachineRole.REMOTE) {
-            return Verdict.refused("Pacemaker never runs a guest node's VM on a remote node");
+            return Verdict.refused("Pacemaker never runs a guest node's VM on a remote node. Use a cluster node, or a managed VM");
         }
-        return onClusterNode(onto, "a guest node", this::guest);
+        return onClusterNode(onto, "Drop a guest node on a cluster node", this::guest);
     }
 
     Verdict managedVm(Optional<Element> onto) {
-        return onClusterNode(onto, "a managed VM", this::opaque);
+        Optional<Node> remote = onto.flatMap(draft::nodeOf).filter(node -> node.kind() == Node.Kind.REMOTE);
+        return remote.isPresent() ? Verdict.of(opaque(remote))
+                : onClusterNode(onto, "Drop a managed VM on a cluster node or a remote node", this::opaque);
     }
 
     /// On the canvas, in a site and in a rack, the cluster chooses the host.
-    private Verdict onClusterNode(Optional<Element> onto, String what, Function<Optional<Node>, Offer> offer) {
+    private Verdict onClusterNode(Optional<Element> onto, String refusal, Function<Optional<Node>, Offer> offer) {
         if (onto.isEmpty() || onto.get() instanceof Site || onto.get() instanceof Rack) {
             return Verdict.of(offer.apply(Optional.empty()));
         }
         Optional<Node> node = draft.nodeOf(onto.get()).filter(Node::isClusterNode);
-        return node.isPresent() ? Verdict.of(offer.apply(node)) : Verdict.refused("Drop " + what + " on a cluster node");
+        return node.isPresent() ? Verdict.of(offer.apply(node)) : Verdict.refused(refusal);
     }
 
     /// A VM that the cluster does not start.
@@ -91,17 +91,17 @@ final class NewVirtualMachine {
     }
 
     private Offer managed(Fresh fresh, VirtualMachine vm, Primitive resource, Optional<Node> node, String what) {
+        List<Element> made = new ArrayList<>(List.of(vm, Location.sticky(draft, resource)));
+        if (node.isPresent() && !node.get().isClusterNode()) {
+            Edit adding = Edit.put("Add virtual machine " + vm.name(), made);
+            Offer placed = new Location(draft.next(adding.apply(draft.design())), resource.name(), fresh).on("it", node.get(), vm.id()).getFirst();
+            return new Offer(vm.name() + " becomes a " + what + "; " + placed.effect(), adding.then(placed.edit()), placed.shows());
+        }
         Location location = new Location(draft, resource.name(), fresh);
-        List<Element> made = new ArrayList<>(List.of(vm, sticky(resource), location.onClusterNodes()));
+        made.add(location.onClusterNodes());
         node.ifPresent(host -> made.add(location.preference(host.name())));
         String where = node.map(host -> "; it will prefer " + host.name() + " (score " + Location.PREFERENCE.text() + ")").orElse("; the cluster chooses its host");
         return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
-    }
-
-    /// Without stickiness, Pacemaker moves a running VM whenever the balance changes.
-    private Primitive sticky(Primitive resource) {
-        return NvSet.names(draft.cluster().resourceDefaults(), STICKINESS) ? resource
-                : resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), STICKINESS, Optional.of(Value.of("100"))));
     }
 
     private Offer member(Optional<Element> place) {

@@ -28,7 +28,10 @@ public final class PaletteDrop {
     }
 
     public static Verdict of(Draft draft, PaletteItem item, Optional<ElementId> onto) {
-        Optional<Element> element = onto.flatMap(draft.topology()::find);
+        return FirstDistribution.added(draft, alone(draft, item, onto.flatMap(draft.topology()::find)));
+    }
+
+    private static Verdict alone(Draft draft, PaletteItem item, Optional<Element> element) {
         return switch (item) {
             case SITE -> new NewPlace(draft).site(element);
             case RACK -> new NewPlace(draft).rack(element);

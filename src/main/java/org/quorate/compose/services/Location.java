@@ -11,6 +11,7 @@ import org.quorate.analysis.Resources;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
+import org.quorate.model.Bundle;
 import org.quorate.model.CibRule;
 import org.quorate.model.Clone;
 import org.quorate.model.ConstraintNames;
@@ -20,9 +21,13 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.ByRules;
 import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.eligibility.Admission;
 
 /// Where a resource should run, as location constraints that a drop states or changes.
 public final class Location {
@@ -30,6 +35,7 @@ public final class Location {
     /// strong enough to be seen, weak enough to leave recovery free
     public static final Score PREFERENCE = Score.of(100);
     private static final String EXCLUSIVE = "exclusive";
+    private static final String STICKINESS = "resource-stickiness";
     private static final CibRule ON_CLUSTER_NODES = new CibRule(Optional.empty(), Optional.of(Score.MINUS_INFINITY.text()), Optional.empty(),
             Optional.empty(), Optional.empty(), List.of(CibRule.NodeExpression.of("#kind", "ne", "cluster")));
 
@@ -56,10 +62,45 @@ public final class Location {
         Offer prefers = preferring(shown, node.name(), shows);
         Offer confined = confining(shown, node.name(), shows);
         if (!node.isClusterNode()) {
-            return Stream.of(confined, prefers).map(this::released).toList();
+            return Stream.concat(withFailover(shown, node, shows).stream(), Stream.of(confined, prefers).map(this::released)).toList();
         }
         return mayStray() ? List.of(prefers.and("stay on cluster nodes", Edit.put("", onClusterNodes())), confined, prefers)
                 : List.of(prefers, confined);
+    }
+
+    /// A guest node moves with its services, but a remote node does not. Its service gets a second node, if possible another remote node.
+    private Optional<Offer> withFailover(String shown, Node node, ElementId shows) {
+        Optional<Resource> free = draft.facts().resources().find(resource).filter(each -> node.kind() == Node.Kind.REMOTE && isFree(each));
+        if (free.isEmpty()) {
+            return Optional.empty();
+        }
+        Edit listed = released(stating("Prefer " + node.name() + " for " + shown, "", new OnNode(node.name(), PREFERENCE),
+                Optional.of(EXCLUSIVE), shows)).edit();
+        Admission admission = new Admission(draft.next(listed.apply(draft.design())).facts(), free.get());
+        return Stream.of(Node.Kind.REMOTE, Node.Kind.CLUSTER).flatMap(kind -> admission.failoverNodes(node, kind))
+                .filter(other -> admission.bans(List.of(other)).isEmpty()).findFirst()
+                .flatMap(other -> admission.adding(List.of(other)).map(adding -> new Offer(
+                        List.of(shown + " will prefer " + node.name(), "can fail over to " + other.name()), listed.then(adding), List.of(shows))));
+    }
+
+    /// Whether it fails over on its own, and the user has not yet restricted it to a node that stays in place.
+    private boolean isFree(Resource placed) {
+        Resources resources = draft.facts().resources();
+        boolean isColocated = draft.facts().colocations().all().stream()
+                .anyMatch(each -> resources.isIn(each.resource(), placed) || resources.isIn(each.with(), placed));
+        boolean isConfined = stated().stream().anyMatch(location -> location.discovery().equals(Optional.of(EXCLUSIVE))
+                && location.place() instanceof OnNode on && !isGuest(on.node()));
+        return !(placed instanceof Clone || placed instanceof Bundle) && !isColocated && !isConfined;
+    }
+
+    private boolean isGuest(String node) {
+        return draft.facts().nodes().find(node).filter(each -> each.kind() == Node.Kind.GUEST).isPresent();
+    }
+
+    /// Without stickiness, Pacemaker moves a new resource back to the node that it prefers, and a VM whenever the balance changes.
+    public static Primitive sticky(Draft draft, Primitive created) {
+        return NvSet.names(draft.cluster().resourceDefaults(), STICKINESS) ? created
+                : created.withMetaAttributes(NvSet.with(created.metaAttributes(), STICKINESS, Optional.of(Value.of(PREFERENCE.text()))));
     }
 
     /// Whether remote or guest nodes would take it when the node that it prefers fails, and nothing says that they should.
@@ -81,10 +122,10 @@ public final class Location {
         return keeping().isEmpty() ? offer : offer.and("no longer be restricted to cluster nodes", Edit.remove("", keeping()));
     }
 
-    /// The constraints that keep it or a member of it on cluster nodes and say nothing else. A VM needs its own.
+    /// The constraints that keep it or a member of it on cluster nodes and say nothing else. The VM of a guest node needs its own.
     public List<ElementId> keeping() {
         Resources resources = draft.facts().resources();
-        return resources.find(resource).filter(each -> resources.primitives(each).allMatch(primitive -> primitive.machine().isEmpty())).stream()
+        return resources.find(resource).filter(each -> resources.primitives(each).allMatch(primitive -> primitive.guestNode().isEmpty())).stream()
                 .flatMap(each -> draft.facts().locations().of(each).stream().filter(location -> location.role().isEmpty()
                         && location.subject() instanceof Named(String name) && resources.isIn(name, each)
                         && draft.find(location.id(), LocationConstraint.class).equals(Optional.of(location))))
@@ -140,7 +181,10 @@ public final class Location {
 
     /// The constraint by whose rule the resource may never run on such a node, and that no drop takes away.
     public Optional<LocationConstraint> ruledOut(Node node) {
-        return mine().filter(location -> !keeping().contains(location.id()) && location.place() instanceof ByRules(List<CibRule> rules)
+        boolean wouldNest = node.kind() == Node.Kind.GUEST && draft.facts().resources().find(resource).stream()
+                .flatMap(draft.facts().resources()::primitives).anyMatch(primitive -> primitive.machine().isPresent());
+        List<ElementId> removable = wouldNest ? List.of() : keeping();
+        return mine().filter(location -> !removable.contains(location.id()) && location.place() instanceof ByRules(List<CibRule> rules)
                 && rules.stream().anyMatch(rule -> rulesOut(rule, node))).findFirst();
     }
 

@@ -163,7 +163,7 @@ public final class References {
                     keptSupplies(device.supplies()), kept(device.uplinks()));
             case SiteLink link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), kept(link.networks()));
             case Host host -> new Host(host.id(), host.name(), kept(host.place()), keptSupplies(host.supplies()), keptPorts(host.ports()),
-                    host.controller().map(this::kept), host.watchdog(), host.cores(), host.memory(), host.hypervisor(),
+                    host.controller().map(bmc -> kept(bmc).withSharedPort(keptSharedPort(host))), host.watchdog(), host.cores(), host.memory(), host.hypervisor(),
                     host.interfaces(), host.resolves());
             case VirtualMachine vm -> vm.withHost(kept(vm.host())).withZone(kept(vm.zone())).withPorts(keptPorts(vm.ports()))
                     .withStorage(kept(vm.storage()));
@@ -227,6 +227,11 @@ public final class References {
     private Optional<Port> keptPort(Optional<Port> port) {
         return port.filter(present -> !lost.test(present.network()))
                 .map(present -> new Port(present.network(), kept(present.through()), present.address()));
+    }
+
+    private Optional<Integer> keptSharedPort(Host host) {
+        return host.portSharedWithBmc().filter(number -> keptPort(Optional.of(host.ports().get(number - 1))).isPresent())
+                .map(number -> keptPorts(host.ports().subList(0, number)).size());
     }
 
     private List<Port> keptPorts(List<Port> ports) {

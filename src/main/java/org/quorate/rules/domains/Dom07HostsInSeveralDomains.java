@@ -29,7 +29,8 @@ final class Dom07HostsInSeveralDomains implements OutageRule {
     }
 
     private static Stream<Problem> problem(Facts facts, Primitive vm) {
-        List<Node> hosts = facts.locations().allowedClusterNodes(vm);
+        List<Node> hosts = vm.guestNode().isPresent() ? facts.locations().allowedClusterNodes(vm)
+                : facts.locations().allowed(vm).stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         if (hosts.size() == 1) {
             return Stream.of(Problem.of("Virtual machine %s can run only on %s.".formatted(vm.name(), hosts.getFirst().name()), vm.id(),
                     hosts.getFirst().element())

@@ -1,6 +1,5 @@
 package org.quorate.rules.resources;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.OwnerConflicts;
-import org.quorate.analysis.StorageUse;
 import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -77,23 +73,10 @@ final class Res28SomewhereElseToGo implements Rule {
                         .anyMatch(each -> each.resource().equals(resource.name()) && each.weight() <= -Score.LIMIT);
     }
 
-    /// Offers nodes of the same kind that can run the resource, first those that share the fewest failure domains with its node.
     private static List<Edit> failoverNodes(Facts facts, Resource resource, Node present) {
-        List<Resource> primaries = facts.colocations().followed(resource);
-        List<Node> nodes = facts.nodes().of(present.kind())
-                .filter(node -> facts.nodes().takesOver(node.name()) && !facts.locations().allows(resource, node)
-                        && primaries.stream().allMatch(primary -> facts.locations().allows(primary, node))).toList();
-        List<Node> blind = StorageUse.of(facts).withoutAccess(resource, nodes);
-        Set<Node> contested = OwnerConflicts.of(facts).nodes(resource);
-        List<FailureDomain> domains = facts.failureDomains().all().stream().filter(domain -> isIn(present, domain)).toList();
         Admission admission = new Admission(facts, resource);
-        return nodes.stream().filter(node -> !blind.contains(node) && !contested.contains(node))
-                .sorted(Comparator.comparingLong(node -> domains.stream().filter(domain -> isIn(node, domain)).count()))
-                .flatMap(node -> admission.adding(List.of(node)).stream()).limit(CHOICES).toList();
-    }
-
-    private static boolean isIn(Node node, FailureDomain domain) {
-        return node.machine().filter(domain.machines()::contains).isPresent();
+        return admission.failoverNodes(present, present.kind()).flatMap(node -> admission.adding(List.of(node)).stream()).limit(CHOICES)
+                .toList();
     }
 
     /// the one node that a resource has; none where it has several, or a guest node, which moves.

@@ -1,10 +1,15 @@
 package org.quorate.simulate.eligibility;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.OwnerConflicts;
+import org.quorate.analysis.StorageUse;
 import org.quorate.model.CibRule;
 import org.quorate.model.CibRule.NodeExpression;
 import org.quorate.model.ConstraintNames;
@@ -47,6 +52,23 @@ public record Admission(Facts facts, Resource resource) {
         boolean isExclusive = exclusive().findAny().isPresent();
         return Optional.of(isExclusive || !facts.locations().isSymmetric()
                 ? edit.then(rows(nodes, isExclusive ? EXCLUSIVE : Optional.empty())) : edit);
+    }
+
+    /// Returns further nodes of a kind that could run the resource, first those that share the fewest failure domains with its node.
+    public Stream<Node> failoverNodes(Node present, Node.Kind kind) {
+        List<Resource> primaries = facts.colocations().followed(resource);
+        List<Node> nodes = facts.nodes().of(kind)
+                .filter(node -> facts.nodes().takesOver(node.name()) && !facts.locations().allows(resource, node)
+                        && primaries.stream().allMatch(primary -> facts.locations().allows(primary, node))).toList();
+        List<Node> blind = StorageUse.of(facts).withoutAccess(resource, nodes);
+        Set<Node> contested = OwnerConflicts.of(facts).nodes(resource);
+        List<FailureDomain> domains = facts.failureDomains().all().stream().filter(domain -> isIn(present, domain)).toList();
+        return nodes.stream().filter(node -> !blind.contains(node) && !contested.contains(node))
+                .sorted(Comparator.comparingLong(node -> domains.stream().filter(domain -> isIn(node, domain)).count()));
+    }
+
+    private static boolean isIn(Node node, FailureDomain domain) {
+        return node.machine().filter(domain.machines()::contains).isPresent();
     }
 
     /// Removes the constraints that keep a colocated resource off some nodes, so that only its primary decides where it runs. A remaining

@@ -1,11 +1,15 @@
 package org.quorate.compose.consequences;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.app.action.Command;
@@ -17,15 +21,18 @@ import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CableRow;
 import org.quorate.compose.cabling.CablingResult;
 import org.quorate.compose.cabling.CablingSetup;
+import org.quorate.compose.copying.Copying;
 import org.quorate.compose.drop.PaletteDrop;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.naming.Naming;
 import org.quorate.designfile.DesignText;
+import org.quorate.layout.Cable;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Limits;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
@@ -178,5 +185,43 @@ class EditConsequencesTest {
         assertThat(management.isWanted()).isTrue();
         assertThat(result.switches()).isEmpty();
         assertThat(host(result.design(), "b").bmcPort().flatMap(Port::through)).as("not the host's own").contains(ElementId.of("sw-2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"san, san, 1", "san, nas, 0", "san, '', 0"})
+    void aNewGuestGetsTheStorageThatAllItsPeersUse(String first, String second, int count) throws Exception {
+        Design design = read(PLAN.replace("  hosts:", """
+                  storage: [{name: san}, {name: nas}]
+                  virtualMachines: [{name: v1, storage: [%s]}, {name: v2, storage: [%s]}]
+                  hosts:\
+                """.formatted(first, second)) + """
+                    - {primitive: vm-1, agent: "ocf:heartbeat:VirtualDomain", machine: v1}
+                    - {primitive: vm-2, agent: "ocf:heartbeat:VirtualDomain", machine: v2}
+                """);
+        Verdict drop = PaletteDrop.of(design, Facts.of(design.topology()), PaletteItem.GUEST_NODE, Optional.empty());
+        Edit edit = Consequences.added(drop.choices().getFirst().edit(), design, _ -> false, UnaryOperator.identity());
+
+        assertThat(edit.apply(design).topology().named(VirtualMachine.class, "guest1").orElseThrow().storage()).hasSize(count);
+        assertThat(edit.assumed()).extracting(Assumed::value).containsExactlyElementsOf(Collections.nCopies(count, "guest1 on san"));
+    }
+
+    @Test
+    void aSharedPortNamesItsBmcInThePicture() throws Exception {
+        assertThat(Cable.ofPorts(read(PLAN).topology())).extracting(Cable::label).startsWith("ring0 + BMC", "ring1");
+    }
+
+    @Test
+    void aSharedPortThatDoesNotExistIsRefusedAndNoRemovalLeavesOne() throws Exception {
+        assertThatThrownBy(() -> read(PLAN.replace("{sharedPort: 1}", "{sharedPort: 2}")))
+                .hasMessageContaining("The BMC of b shares port 2, but the host has 1 port.");
+
+        Design design = read(PLAN.replace("10.0.0.21, sharedPort: 1", "10.0.0.21, sharedPort: 2"));
+        Design removed = Edit.remove("", List.of(host(design, "b").ports().getFirst().network())).apply(design);
+        Design copied = Copying.paste(Design.EMPTY, Copying.clip(design, List.of(host(design, "a").id()))).orElseThrow().edit()
+                .apply(Design.EMPTY);
+
+        assertThat(host(removed, "a").portSharedWithBmc()).contains(1);
+        assertThat(Limits.exceededBy(removed.topology())).isEmpty();
+        assertThat(Limits.exceededBy(copied.topology())).isEmpty();
     }
 }

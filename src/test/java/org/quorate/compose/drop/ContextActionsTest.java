@@ -29,7 +29,7 @@ class ContextActionsTest {
     void a_menu_begins_with_what_is_usually_done() {
         assertThat(deeds("node2")).containsExactly("Add BMC fence device", "Add guest node", "Add managed VM", "Add service…");
         assertThat(deeds("node1")).as("is fenced").containsExactly("Add guest node", "Add managed VM", "Add service…");
-        assertThat(deeds("remote1")).as("runs no virtual machines").containsExactly("Add BMC fence device", "Add service…");
+        assertThat(deeds("remote1")).as("runs no guest nodes").containsExactly("Add BMC fence device", "Add managed VM", "Add service…");
         assertThat(deeds("spare")).containsExactly("Use as cluster node", "Use as remote node");
         assertThat(deeds("rack-a")).containsExactly("Add cluster node", "Add remote node", "Add PDU");
         assertThat(deeds("pdu-a")).containsExactly("Add PDU fence device");

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
@@ -38,6 +39,7 @@ import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
@@ -63,6 +65,7 @@ import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.template.Template;
@@ -204,18 +207,44 @@ class PaletteDropTest {
         assertThat(get(best(room, verdict), LocationConstraint.class, "location-service1-node1-100").discovery()).isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("nodesOfPacemakerRemote")
-    void a_service_is_confined_to_a_guest_or_remote_node_and_the_menu_offers_a_preference(String machine, String node) {
-        Verdict verdict = drop(room, SERVICE, on(machine));
-        LocationConstraint confined = get(best(room, verdict), LocationConstraint.class, "location-service1-" + node + "-INFINITY");
-        assertThat(confined.place()).isEqualTo(new OnNode(node, Score.INFINITY));
+    @Test
+    void a_service_is_confined_to_a_guest_node_and_the_menu_offers_a_preference() {
+        Verdict verdict = drop(room, SERVICE, on("vm-guest1-machine"));
+        LocationConstraint confined = get(best(room, verdict), LocationConstraint.class, "location-service1-guest1-INFINITY");
+        assertThat(confined.place()).isEqualTo(new OnNode("guest1", Score.INFINITY));
         assertThat(confined.discovery()).contains("exclusive");
-        assertThat(get(choice(room, verdict, 1), LocationConstraint.class, "location-service1-" + node + "-100").discovery()).isEmpty();
+        assertThat(get(choice(room, verdict, 1), LocationConstraint.class, "location-service1-guest1-100").discovery()).isEmpty();
     }
 
-    static Stream<Arguments> nodesOfPacemakerRemote() {
-        return Stream.of(Arguments.of("vm-guest1-machine", "guest1"), Arguments.of("remote1", "remote1"));
+    @Test
+    void a_service_on_a_remote_node_fails_over_to_another_one_or_else_to_a_cluster_node() {
+        assertThat(drop(room, SERVICE, on("remote1")).choices()).extracting(Offer::effect).containsExactly(
+                "service1 will prefer remote1 and can fail over to node1", "service1 will run only on remote1",
+                "service1 will prefer remote1 (score 100)");
+        Design two = best(room, drop(room, REMOTE_NODE, Optional.empty()));
+        assertThat(Room.allowed(best(two, drop(two, SERVICE, on("remote1"))), "service1")).containsExactly("remote1", "remote2");
+        assertThat(Room.allowed(best(two, drop(two, MANAGED_VM, on("remote1"))), "vm1")).containsExactly("remote1", "remote2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVICE, service1, remote1", "SERVICE, service1, node1", "MANAGED_VM, vm1, remote1"})
+    void what_is_dropped_on_a_node_gets_no_warning(PaletteItem item, String name, String node) {
+        Design after = best(room, drop(room, item, on(node)));
+        ElementId resource = Room.id(after, Primitive.class, name);
+        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() != Severity.INFO)
+                .filteredOn(finding -> finding.subjects().contains(resource)).isEmpty();
+    }
+
+    @Test
+    void the_first_cluster_node_brings_the_default_distribution_and_its_paths() {
+        Verdict first = PaletteDrop.several(new Draft(Design.EMPTY, Room.facts(Design.EMPTY)), CLUSTER_NODE, Optional.empty(), 2);
+        Design nodes = best(Design.EMPTY, first);
+        Draft database = new Draft(nodes, Room.facts(nodes), Design.EMPTY, Optional.of(AgentName.ocf("heartbeat", "pgsql")));
+        Design after = best(nodes, PaletteDrop.of(database, PaletteItem.DATABASE, Optional.empty()));
+
+        assertThat(Assumed.said(first.choices().getFirst().edit().assumed()).orElseThrow()).contains("Assumed distribution: Debian 13.");
+        assertThat(after.topology().all(ClusterNode.class).map(ClusterNode::platform)).containsOnly(Optional.of("Debian 13"));
+        assertThat(get(after, Primitive.class, "pgsql").parameter("pgctl")).contains("/usr/lib/postgresql/17/bin/pg_ctl");
     }
 
     @Test
@@ -329,8 +358,8 @@ class PaletteDropTest {
                 Arguments.of(CLUSTER_NODE, "node1", "node1 is already a cluster node"),
                 Arguments.of(CLUSTER_NODE, "remote1", "remote1 is a remote node; it cannot be a cluster node as well"),
                 Arguments.of(REMOTE_NODE, "vm-guest1-machine", "guest1 is a guest node; it cannot be a remote node as well"),
-                Arguments.of(MANAGED_VM, "spare", "Drop a managed VM on a cluster node"),
-                Arguments.of(GUEST_NODE, "remote1", "Pacemaker never runs a guest node's VM on a remote node"),
+                Arguments.of(MANAGED_VM, "spare", "Drop a managed VM on a cluster node or a remote node"),
+                Arguments.of(GUEST_NODE, "remote1", "Pacemaker never runs a guest node's VM on a remote node. Use a cluster node, or a managed VM"),
                 Arguments.of(VIRTUAL_MACHINE, "rack-a", "A virtual machine must run on a host, not in a rack"),
                 Arguments.of(SERVICE, "hall", "A service must run on a node, not in a site"),
                 Arguments.of(SERVICE, "spare", "A service must run on a node, not in a host"),

@@ -113,8 +113,9 @@ class RelocationTest {
     @Test
     void the_menu_offers_the_other() {
         Verdict verdict = move(room, "web", "remote1");
-        assertThat(verdict.choices()).extracting(Offer::effect).containsExactly("web will run only on remote1", "web will prefer remote1 (score 100)");
-        assertThat(choice(room, verdict, 1).topology().all(LocationConstraint.class)).singleElement()
+        assertThat(verdict.choices()).extracting(Offer::effect).containsExactly("web will prefer remote1 and can fail over to node1",
+                "web will run only on remote1", "web will prefer remote1 (score 100)");
+        assertThat(choice(room, verdict, 2).topology().all(LocationConstraint.class)).singleElement()
                 .satisfies(location -> assertThat(location.discovery()).isEmpty());
     }
 
@@ -151,7 +152,9 @@ class RelocationTest {
         Design ruled = best(room, Room.drop(room, PaletteItem.GUEST_NODE, Optional.of(id("node1"))));
         Design opaque = best(ruled, Room.drop(ruled, PaletteItem.MANAGED_VM, Optional.of(id("node1"))));
         Element vm = opaque.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow();
-        assertThat(move(opaque, vm.id().value(), "remote1").sentence()).isEqualTo("location-" + vm.name() + " bans " + vm.name() + " from every remote node");
+        assertThat(move(opaque, vm.id().value(), "vm-guest1-machine").sentence())
+                .isEqualTo("location-" + vm.name() + " bans " + vm.name() + " from every guest node");
+        assertThat(Room.allowed(best(opaque, move(opaque, vm.id().value(), "remote1")), vm.name())).containsExactly("node1", "remote1");
     }
 
     @Test
@@ -188,8 +191,9 @@ class RelocationTest {
         assertThat(allowed(choice(room, move(room, "web", "node1"), 2), "web")).contains("remote1");
         assertThat(best(kept, move(kept, "web", "node2")).topology().all(LocationConstraint.class)).hasSize(2);
         Verdict away = move(kept, "web", "remote1");
-        assertThat(away.sentence()).isEqualTo("web will run only on remote1 and no longer be restricted to cluster nodes");
-        assertThat(allowed(best(kept, away), "web")).containsExactly("remote1");
+        assertThat(allowed(best(kept, away), "web")).containsExactly("node1", "remote1");
+        assertThat(away.choices().get(1).effect()).isEqualTo("web will run only on remote1 and no longer be restricted to cluster nodes");
+        assertThat(allowed(choice(kept, away, 1), "web")).containsExactly("remote1");
     }
 
     @Test
