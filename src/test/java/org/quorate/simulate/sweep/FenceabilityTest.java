@@ -126,8 +126,10 @@ class FenceabilityTest {
                   networks: [{name: management, purpose: management}]
                   switches: [{name: sw}]
                   hosts:
-                    - {name: n1, controller: {address: 10.0.9.1, port: {network: management, through: sw}, power: b}, supplies: [{source: a}]}
-                    - {name: n2, controller: {address: 10.0.9.2, port: {network: management, through: sw}, power: b}, supplies: [{source: a}]}
+                    - {name: n1, controller: {address: 10.0.9.1, port: {network: management, through: sw}, power: b},
+                       supplies: [{source: a}]}
+                    - {name: n2, controller: {address: 10.0.9.2, port: {network: management, through: sw}, power: b},
+                       supplies: [{source: a}]}
                 cluster:
                   name: c
                   nodes: [{node: n1}, {node: n2}]
