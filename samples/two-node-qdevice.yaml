@@ -217,6 +217,7 @@ cluster:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}
         - {name: monitor, interval: 30s, timeout: 30s}
+      times: {start: 15}
     - {group: shop1, members: [fs-db1, ip-db1, db1]}
   fencingLevels:
     - {level: fl-node1-1, node: node1, index: 1, devices: [fence-node1]}

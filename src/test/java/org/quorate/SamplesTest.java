@@ -25,6 +25,7 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.template.Template;
@@ -88,7 +89,10 @@ class SamplesTest {
         Design design = DesignFile.read(sample).design();
 
         assertThat(design.topology().all(ClusterNode.class)).allMatch(node -> node.platform().isPresent());
-        assertThat(new Checker(Rules.standard()).check(design).unjudged()).isEmpty();
+        Checker checker = new Checker(Rules.standard());
+        Facts facts = Facts.of(design.topology());
+        CheckResult ofRules = checker.check(design, facts);
+        assertThat(checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules)).unjudged()).isEmpty();
     }
 
     @Test

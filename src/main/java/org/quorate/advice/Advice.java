@@ -57,7 +57,9 @@ public record Advice(Weakness weakness, List<String> changes, Edit edit, Optiona
         detail("Result", List.of(promise.text()), lines);
         List<Assumption> ofNewObjects = promise.conditions().stream().filter(each -> !isAboutExistingObject(each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? List.of() : List.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."), lines);
-        detail("Buy", price.purchases().isEmpty() ? List.of() : List.of(Names.listed(price.purchases()) + "."), lines);
+        if (!price.purchases().isEmpty()) {
+            lines.add(new Line(Role.PURCHASE, "Buy: %s.".formatted(Names.listed(price.purchases()))));
+        }
         detail("Interruption", price.interruptions(), lines);
         detail("Manual work", price.manualWork(), lines);
         price.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));

@@ -19,7 +19,9 @@ public sealed interface Proposal permits Advice, NoAdvice {
         /// an imperative, or the statement that there is none
         CHANGE,
         /// the reason why a change is unsafe
-        WARNING, DETAIL
+        WARNING,
+        /// the hardware to buy
+        PURCHASE, DETAIL
     }
 
     /// Returns the description and the lines as one paragraph.

@@ -75,6 +75,7 @@ final class CommandBindings {
                 .bind(actions);
         new BlueprintCommands(work.session(), actions, work.tasks(), dialogs, parts.program().themes().themeProperty(), work.checker(),
                 files.commands()::begin).bind(layers);
+        actions.bind(Command.ADD_GOAL, area::addGoal);
         bindOutput();
         bindModes();
         new SearchTargets(parts, files::openLesson).bind(finder);

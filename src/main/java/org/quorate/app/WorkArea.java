@@ -151,11 +151,13 @@ final class WorkArea {
                 work.actions().run(goals.command());
                 goals.showWorstCell();
             }
-            case Destination.NewGoal() -> {
-                work.actions().run(goals.command());
-                goals.addGoal();
-            }
         }
+    }
+
+    void addGoal() {
+        List<ElementId> selected = List.copyOf(work.selection().ids());
+        work.actions().run(goals.command());
+        goals.addGoal(selected);
     }
 
     /// Selects the port's device if the port is not drawn.

@@ -45,6 +45,9 @@ public enum Trait {
     LACKS_CAPACITY,
     /// Reports what the failure of the hardware among its subjects does. It has no fixes, because the advisor searches for its cure.
     ADVISED,
+    /// A goal covers the failure that the finding reports, and is met in spite of it.
+    BEYOND_GOALS,
+
     /// An earlier version of the design missed this goal, and the window is checking it again. No rule reports such a finding.
     PENDING
 }

@@ -38,7 +38,7 @@ final class PlanSection {
             case QUESTION -> Html.of("div", Sign.UNKNOWN.html(), line.text() + " ");
             case CHANGE -> Html.of("div", Html.of("b", line.text() + " "));
             case WARNING -> Html.of("div", Sign.WARNING.html(), line.text() + " ");
-            case DETAIL -> Html.of("small", line.text() + " ");
+            case PURCHASE, DETAIL -> Html.of("small", line.text() + " ");
         };
     }
 }

@@ -249,7 +249,7 @@ public final class Checker {
 
     /// Adds the findings about goals and scenarios to the result of [#check].
     public CheckResult withGoals(CheckResult result, Design design, Facts facts, GoalMatrix matrix) {
-        List<CheckResult> all = new ArrayList<>(List.of(result));
+        List<CheckResult> all = new ArrayList<>(List.of(UncoveredFailures.markedBeyondGoals(result, described(design, facts), matrix)));
         for (Rule rule : rules.checks()) {
             if (rule instanceof GoalRule goals) {
                 List<GoalRule.Miss> misses = goals.misses(described(design, facts), matrix, result.findings(), rules);

@@ -12,6 +12,8 @@ import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Network;
 import org.quorate.model.PhysicalElement;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.sweep.FailureList;
 
@@ -42,6 +44,25 @@ final class UncoveredFailures {
         List<CheckResult.Muted> muted = result.muted().stream()
                 .map(each -> new CheckResult.Muted(failures.marked(each.finding()), each.reason(), each.waiver())).toList();
         return new CheckResult(result.findings().stream().map(failures::marked).toList(), muted, result.unjudged());
+    }
+
+    /// Marks the findings about failures after which all goals hold, so that they do not seem to contradict the verdict.
+    static CheckResult markedBeyondGoals(CheckResult result, Facts facts, GoalMatrix matrix) {
+        List<Finding> findings = result.findings().stream()
+                .map(each -> isBeyondGoals(each, facts, matrix)
+                        ? each.with(Trait.BEYOND_GOALS).withMessage(each.message() + " No goal depends on this.") : each)
+                .toList();
+        return new CheckResult(findings, result.muted(), result.unjudged());
+    }
+
+    private static boolean isBeyondGoals(Finding finding, Facts facts, GoalMatrix matrix) {
+        if (!finding.has(Trait.ADVISED) || finding.has(Trait.NO_GOAL)) {
+            return false;
+        }
+        List<FailureKind> kinds = finding.subjects().stream().flatMap(id -> FailureList.of(facts).kind(id).stream()).toList();
+        List<GoalCell> cells = matrix.required().stream().filter(cell -> kinds.contains(cell.kind())).toList();
+        return !cells.isEmpty()
+                && cells.stream().allMatch(cell -> cell.isPromised() && cell.misses().isEmpty() && cell.finding().isEmpty());
     }
 
     private Finding marked(Finding finding) {

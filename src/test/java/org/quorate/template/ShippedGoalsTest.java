@@ -74,9 +74,9 @@ public class ShippedGoalsTest {
     }
 
     @Test
-    void theTimeOfTheDatabaseStaysUnknown() {
+    void theTemplateStatesTheTimeOfItsDatabase() {
         GoalMatrix matrix = assertGoalsHold(new TwoNodes().create(Map.of()));
-        assertThat(matrix.cell("shop1", FailureKind.RACK).orElseThrow().verdict()).contains(GoalVerdict.UNKNOWN);
+        assertThat(matrix.cell("shop1", FailureKind.RACK).orElseThrow().verdict()).contains(GoalVerdict.MET);
     }
 
     @Test

@@ -176,6 +176,7 @@ public enum Command {
     APPLY_FIX(CLUSTER, NONE, "Apply fix", "mdi2l-lightbulb-on-outline", "Alt+Enter"),
 
     CABLE(CLUSTER, NONE, "Cable…", "mdi2e-ethernet-cable", "Shortcut+Shift+B"),
+    ADD_GOAL(CLUSTER, NONE, "Add goal…", "mdi2t-target"),
     FENCE_ALL(CLUSTER, NONE, "Set up fencing…", "mdi2s-shield-outline"),
     NUMBER_ADDRESSES(CLUSTER, NONE, "Assign IP addresses…", "mdi2o-order-numeric-ascending"),
     SHOW_CAPACITY(CLUSTER, NONE, "Capacity for more guests", "mdi2g-gauge"),

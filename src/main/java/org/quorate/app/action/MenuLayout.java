@@ -52,7 +52,7 @@ final class MenuLayout {
     }
 
     private static Group cluster() {
-        return menu("Cluster", items(Command.CABLE, Command.FENCE_ALL, Command.NUMBER_ADDRESSES), line(),
+        return menu("Cluster", items(Command.CABLE, Command.FENCE_ALL, Command.NUMBER_ADDRESSES, Command.ADD_GOAL), line(),
                 items(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.GROUP_SELECTED, Command.TAG_SELECTED), line(),
                 items(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE, Command.MAKE_VM, Command.MAKE_HOST));
     }

@@ -36,11 +36,12 @@ final class PlanForm extends GridPane {
     private static final double FIELD = 130;
     private static final double ADDRESS = 180;
     private static final double ROW = 28;
+    private static final int RACKS = 3;
 
     private final List<ObservableValue<?>> answers = new ArrayList<>();
     private final TextField name = text("name", "Cluster name", "cluster1");
     private final Spinner<Integer> sites = count(new Parameter("sites", "Sites", 0, 0, 8));
-    private final Spinner<Integer> racks = count(new Parameter("racks", "Racks", 3, 0, 16));
+    private final Spinner<Integer> racks = count(new Parameter("racks", "Racks", RACKS, 0, 16));
     private final Spinner<Integer> feeds = count(new Parameter("feeds", "Power feeds", 2, 0, 2));
     private final Spinner<Integer> nodes = count(new Parameter("nodes", "Cluster nodes", 3, 1, 32));
     private final Spinner<Integer> remotes = count(new Parameter("remotes", "Remote nodes", 0, 0, 64));
@@ -59,9 +60,10 @@ final class PlanForm extends GridPane {
     private final CheckBox controllers = box("controllers", "BMC fencing (IPMI)", true);
     private final CheckBox watchdogs = box("watchdogs", "Watchdog fencing (SBD)", true);
     private final CheckBox arbiter = box("quorum-device", "Quorum device", false);
-    private final Label needed = Labels.of("needed to keep quorum", "muted");
+    private final Label needed = Labels.of("", "strong");
     private final Label unsafe = Labels.of("requires a quorum device", "muted");
     private boolean arbiterChosen;
+    private int proposedRacks = RACKS;
     /// how the last whole address of the first cluster node began
     private Optional<Subnet> network = Optional.empty();
 
@@ -106,6 +108,8 @@ final class PlanForm extends GridPane {
         watchdogs.disableProperty().bind(unsafe.visibleProperty());
         firstNode.textProperty().subscribe(this::followNetwork);
         arbiter.setOnAction(_ -> arbiterChosen = true);
+        arbiter.selectedProperty().subscribe(isTicked -> needed.setText(isTicked ? "added to keep quorum" : "needed to keep quorum"));
+        sites.valueProperty().subscribe(this::proposeRacks);
         Stream.of(sites, racks, nodes).forEach(count -> count.valueProperty().subscribe(_ -> proposeArbiter()));
     }
 
@@ -127,6 +131,14 @@ final class PlanForm extends GridPane {
         all.stream().filter(each -> !letter.isBlank() && service.getConverter().toString(each).regionMatches(true, 0, letter, 0, 1))
                 .findFirst()
                 .ifPresent(service::setValue);
+    }
+
+    /// Several sites have one rack each, unless the user has entered another number.
+    private void proposeRacks(int siteCount) {
+        if (racks.getValue() == proposedRacks) {
+            proposedRacks = siteCount > 1 ? siteCount : RACKS;
+            racks.getValueFactory().setValue(proposedRacks);
+        }
     }
 
     /// Until somebody has said otherwise, there is a quorum device where the numbers need one.

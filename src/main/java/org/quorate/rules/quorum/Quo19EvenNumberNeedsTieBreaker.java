@@ -1,12 +1,15 @@
 package org.quorate.rules.quorum;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.rules.TieBreaker;
+import org.quorate.simulate.goal.Requirements;
 
-final class Quo19EvenNumberNeedsTieBreaker implements Rule {
+final class Quo19EvenNumberNeedsTieBreaker implements RequirementRule {
 
     @Override
     public String id() {
@@ -14,7 +17,12 @@ final class Quo19EvenNumberNeedsTieBreaker implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Set<Trait> traits(Problem problem) {
+        return TieBreaker.traits(problem);
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts, Requirements required) {
         int nodes = facts.nodes().clusterNodes().size();
         if (nodes < 4 || nodes % 2 == 1 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()) {
             return Stream.empty();
@@ -23,10 +31,8 @@ final class Quo19EvenNumberNeedsTieBreaker implements Rule {
             // QUO-15 speaks of an expected_votes that lets both halves go on
             return Stream.empty();
         }
-        return Stream.of(Problem.of("The cluster has an even number of nodes (%d) but no quorum device or tie breaker.".formatted(nodes))
-                .at("auto_tie_breaker")
-                .because("After an even split, each partition has %d of %d votes (%d required), so both lose quorum."
-                        .formatted(nodes / 2, facts.votes().expected(), facts.votes().quorum()))
-                .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));
+        return Stream.of(TieBreaker.problem("The cluster has an even number of nodes (%d) but no quorum device or tie breaker.".formatted(nodes),
+                "After an even split, each partition has %d of %d votes (%d required), so both lose quorum."
+                        .formatted(nodes / 2, facts.votes().expected(), facts.votes().quorum()), facts, required));
     }
 }

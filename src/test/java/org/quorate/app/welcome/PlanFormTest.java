@@ -2,6 +2,9 @@ package org.quorate.app.welcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import javafx.scene.control.Label;
+import javafx.scene.control.Spinner;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,5 +30,22 @@ class PlanFormTest {
         assertThat(plan.remotes().first()).isEqualTo("192.168.5.61");
         assertThat(plan.guests().first()).isEqualTo("172.16.0.9");
         assertThat(plan.secondLink()).contains("10.0.1.11");
+    }
+
+    @Test
+    void racksFollowTheSitesAndAnAddedQuorumDeviceIsAnnounced() {
+        WaitForAsyncUtils.waitForAsyncFx(30_000, () -> {
+            PlanForm form = new PlanForm();
+            List<Spinner<?>> counts =
+                    form.getChildren().stream().filter(Spinner.class::isInstance).<Spinner<?>>map(Spinner.class::cast).toList();
+            counts.getFirst().increment(2);
+            assertThat(form.plan(Infrastructure.NONE).racks()).isEqualTo(2);
+            assertThat(form.getChildren()).anyMatch(
+                    node -> node instanceof Label label && label.isVisible() && label.getText().equals("added to keep quorum"));
+
+            counts.get(1).increment(4);
+            counts.getFirst().increment();
+            assertThat(form.plan(Infrastructure.NONE).racks()).as("the user's number stays").isEqualTo(6);
+        });
     }
 }

@@ -29,8 +29,9 @@ final class Permission {
     private static final Map<Lesson.Panel, Set<Command>> TELLING = Map.of(
             Lesson.Panel.PROBLEMS,
             EnumSet.of(Command.PANEL_PROBLEMS, Command.NEXT_PROBLEM, Command.PREVIOUS_PROBLEM, Command.OVERLAY_FINDINGS,
-                    Command.EXPORT, Command.REPORT, Command.VIEW_GOALS),
-            Lesson.Panel.WEAK_POINTS, EnumSet.of(Command.VIEW_GOALS, Command.SWEEP_PAIRS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION),
+                    Command.EXPORT, Command.REPORT, Command.VIEW_GOALS, Command.ADD_GOAL),
+            Lesson.Panel.WEAK_POINTS,
+            EnumSet.of(Command.VIEW_GOALS, Command.ADD_GOAL, Command.SWEEP_PAIRS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION),
             Lesson.Panel.FENCING_MATRIX, EnumSet.of(Command.PANEL_FENCING),
             Lesson.Panel.QUORUM, EnumSet.of(Command.PANEL_QUORUM, Command.OVERLAY_QUORUM));
 

@@ -327,7 +327,7 @@ public final class WhatIfMode implements Mode {
     private boolean isAllowed(Command command) {
         return command.topic() != Topic.INSERT && command.topic() != Topic.ARRANGE && switch (command) {
             case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
-            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES,
+            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, ADD_GOAL, FENCE_ALL, NUMBER_ADDRESSES,
                     CABLE -> false;
             case UNDO -> !session.isAt(entered);
             case REDO -> session.revision() != enteredAt;

@@ -41,6 +41,7 @@ final class RemedyPart extends VBox {
     private final Button button = Buttons.of("Apply", "mdi2c-check", this::apply);
     private Optional<Fix> chosen = Optional.empty();
     private final Optional<Button> dialog;
+    private final boolean isBeyondGoals;
     private boolean wantsFocus;
 
     /// @param apply   applies a remedy
@@ -48,6 +49,7 @@ final class RemedyPart extends VBox {
     /// @param run     runs a command of the window
     RemedyPart(Judged judged, Finding finding, Consumer<Fix> apply, Runnable inspect, Consumer<Command> run) {
         this.apply = apply;
+        isBeyondGoals = finding.has(Trait.BEYOND_GOALS);
         getStyleClass().addAll("finding-part", "finding-choice");
         effects.setAlignment(Pos.TOP_LEFT);
         button.setId("apply-remedy");
@@ -68,6 +70,9 @@ final class RemedyPart extends VBox {
 
     void show(Plan plan) {
         getChildren().setAll(Labels.wrapped("Advice", "strong"));
+        if (isBeyondGoals) {
+            getChildren().add(Labels.wrapped("Your goals do not need this change or its purchases."));
+        }
         getChildren()
                 .addAll(plan.proposals().isEmpty() ? List.of(Labels.wrapped("No simulated failure needs a change.")) : PlanLabels.of(plan));
         HBox buttons = new HBox();

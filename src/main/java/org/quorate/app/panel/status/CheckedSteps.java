@@ -30,7 +30,7 @@ final class CheckedSteps {
     }
 
     static StepState noGoals(boolean hasResources) {
-        return StepState.of(Mark.NONE, "none stated", hasResources ? new Destination.NewGoal() : GOALS,
+        return StepState.of(Mark.NONE, "none stated", hasResources ? new Destination.Run(Command.ADD_GOAL) : GOALS,
                 "A goal states which failures a service must survive.");
     }
 

@@ -16,7 +16,4 @@ public sealed interface Destination {
 
     /// The worst cell of the Goals view.
     record WorstGoal() implements Destination {}
-
-    /// The form for the first goal.
-    record NewGoal() implements Destination {}
 }

@@ -95,6 +95,7 @@ final class GoalDetails extends VBox {
         focus.timeBasis().ifPresent(basis -> add(Labels.wrapped(basis)));
         focus.cell().finding().filter(finding -> !finding.isOpen()).ifPresent(finding -> add(Labels.wrapped(finding.text())));
         focus.cell().gap().filter(_ -> !focus.cell().isConditional()).ifPresent(gap -> add(Labels.wrapped(gap.text())));
+        focus.miss().filter(GoalMiss::isOpen).ifPresent(_ -> decisions(focus));
         List<GoalCell> cells = focus.row().cells(focus.cell().kind());
         int beforeExplanation = getChildren().size();
         focus.trial().ifPresent(trial -> explain(focus, trial));
@@ -151,7 +152,7 @@ final class GoalDetails extends VBox {
         List<ElementId> objects = failed.isEmpty() ? List.of(focus.cell().service().resource().id()) : failed;
         add(new FlowPane(8, 8, button("goal-play", "Play in what-if", () -> navigation.playSteps(trial.steps())),
                 button("goal-hardware", "Show in Hardware", () -> navigation.inHardware().accept(objects))), new Separator());
-        focus.miss().ifPresent(miss -> miss.waiver().ifPresentOrElse(waiver -> accepted(focus, waiver), () -> decisions(focus)));
+        focus.miss().flatMap(GoalMiss::waiver).ifPresent(waiver -> accepted(focus, waiver));
         otherFailures(focus);
     }
 
@@ -188,7 +189,7 @@ final class GoalDetails extends VBox {
         if (offersFixes.getAsBoolean()) {
             remedy.show(focus.matrix(), focus.cell());
         }
-        add(remedy, button("goal-accept", "Accept this risk…", () -> editing.accept(focus)));
+        add(remedy, button("goal-accept", "Accept this risk…", () -> editing.accept(focus)), new Separator());
     }
 
     private void accepted(CellFocus focus, Settings.Waiver waiver) {

@@ -2,6 +2,9 @@ package org.quorate.app.view.goals;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,6 +12,8 @@ import javafx.application.Platform;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.editor.Codec;
@@ -16,6 +21,7 @@ import org.quorate.app.panel.inspector.editor.Quantities;
 import org.quorate.app.panel.problems.AcceptanceFields;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.compose.GoalEdits;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Intentions;
 import org.quorate.model.ServiceGoal;
@@ -28,6 +34,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Ranges;
 
 /// Asks for changes of goals and accepted risks, and commits each as one undo step.
@@ -37,9 +44,28 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
     private static final String SAVE = "Save";
 
     void add() {
-        GoalForm form =
-                new GoalForm(session.facts(), session.design(), new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.empty()));
+        add(List.of());
+    }
+
+    /// @param selected the form starts with the services of the guest nodes among them
+    void add(Collection<ElementId> selected) {
+        ServiceGoal goal = new ServiceGoal(servicesInGuests(selected), List.of(FailureKind.HOST), Optional.empty());
+        GoalForm form = new GoalForm(session.facts(), session.design(), goal);
         ask("Add goal", form, List.of("Add", CANCEL), _ -> GoalEdits.add(form.goal()));
+    }
+
+    private List<String> servicesInGuests(Collection<ElementId> selected) {
+        Facts facts = session.facts();
+        List<Node> guests = facts.nodes().of(Node.Kind.GUEST)
+                .filter(node -> selected.contains(node.element()) || node.machine().filter(selected::contains).isPresent()).toList();
+        List<String> names = new ArrayList<>();
+        for (Services.Unit unit : Services.of(facts).units()) {
+            List<Node> places = facts.resources().primitives(unit.resource()).findFirst().map(facts.flows()::places).orElse(List.of());
+            if (unit.isService() && !Collections.disjoint(places, guests)) {
+                names.add(unit.name());
+            }
+        }
+        return names;
     }
 
     void edit(Requirement requirement) {

@@ -60,7 +60,9 @@ final class GoalForm extends VBox {
         maintenance = GoalControls.box("goal-maintenance", "Also while one other cluster node or remote node is out of service",
                 goal.duringMaintenance());
         keepsData = GoalControls.box("goal-keeps-data", "Without loss of committed data", !goal.loseData());
-        getChildren().addAll(Labels.of("Services", "strong"), others, list, Labels.of("Failures to survive", "strong"));
+        getChildren().addAll(Labels.of("Services", "strong"), others, list);
+        Services.of(facts).emptyGuestAdvice().ifPresent(advice -> getChildren().add(Labels.wrapped(advice, "muted")));
+        getChildren().add(Labels.of("Failures to survive", "strong"));
         getChildren().addAll(kinds.values());
         getChildren().addAll(Labels.of("Limits", "strong"), within, instances, maintenance, keepsData);
     }

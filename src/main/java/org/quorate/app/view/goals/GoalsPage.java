@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import javafx.animation.PauseTransition;
+import javafx.event.ActionEvent;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -41,15 +42,18 @@ final class GoalsPage extends BorderPane {
     private final GoalGrid grid = new GoalGrid(new GoalGrid.Requests(this::leave, this::moved, this::toggle, this::play));
     private final GoalsFooter footer;
     private final GoalDetails details;
+    private final ScrollPane side;
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private Optional<GoalTask.Result> shown = Optional.empty();
     private Optional<GoalTable> table = Optional.empty();
-    /// Until the user chooses a cell, the worst one is current.
+    /// Until the user chooses a cell or works in its side panel, the worst one is current.
     private boolean isChosen;
     /// Whether the side panel lists the missing data of all goals instead of the current cell.
     private boolean isAsking;
     /// Whether an answer took the focus from the side panel, which gets it back with the next questions.
     private boolean wasAnswering;
+    /// What the side panel showed last. It keeps its scroll position while that stays the same.
+    private Optional<Object> topic = Optional.empty();
 
     GoalsPage(GoalTask task, GoalEditing editing, GoalNavigation navigation, GoalDetails details) {
         this.task = task;
@@ -68,13 +72,15 @@ final class GoalsPage extends BorderPane {
         VBox.setVgrow(footer, Priority.ALWAYS);
         main.setId("goals-main");
         main.setMinSize(0, 0);
-        ScrollPane side = GoalControls.scrolling(details);
+        side = GoalControls.scrolling(details);
         side.setId("goals-side");
         side.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
                 requestFocus();
             }
         });
+        details.addEventFilter(ActionEvent.ACTION, _ -> isChosen = true);
+        details.focusWithinProperty().subscribe(isWithin -> isChosen |= isWithin);
         setId("goals");
         setCenter(main);
         setRight(side);
@@ -222,6 +228,7 @@ final class GoalsPage extends BorderPane {
         Optional<GoalColumn> column = column();
         Optional<GoalMatrix> matrix = shown.map(result -> result.overview().matrix());
         isAsking = isAsking && matrix.map(details::hasMissingData).orElse(true);
+        keepScrollPosition();
         if (isAsking && matrix.isPresent()) {
             boolean resumes = (wasAnswering && grid.isFocused()) || details.isFocusWithin();
             details.showMissingData(matrix.get());
@@ -238,6 +245,18 @@ final class GoalsPage extends BorderPane {
             details.showFencing(column.get());
         }
         wasAnswering = false;
+    }
+
+    /// The plan arrives later than the rest of the panel. Without a least height, the short panel would scroll to its top.
+    private void keepScrollPosition() {
+        Optional<Object> next = isAsking ? Optional.of(true) : focus().map(each -> List.of(each.row().label(), kind(), each.verdict()));
+        double viewport = side.getViewportBounds().getHeight();
+        double offset = next.equals(topic) ? side.getVvalue() * Math.max(0, details.getHeight() - viewport) : 0;
+        details.setMinHeight(offset > 0 ? offset + viewport : USE_COMPUTED_SIZE);
+        if (offset == 0) {
+            side.setVvalue(0);
+        }
+        topic = next;
     }
 
     private void focusFirstQuestion() {

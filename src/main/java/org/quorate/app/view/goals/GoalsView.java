@@ -64,9 +64,9 @@ public final class GoalsView implements DesignView {
         page.showWorstCell();
     }
 
-    /// Opens the form for a new goal.
-    public void addGoal() {
-        editing.add();
+    /// Opens the form for a new goal, with the services of the selected guest nodes.
+    public void addGoal(Collection<ElementId> selected) {
+        editing.add(selected);
     }
 
     /// Opens the form of the cluster-wide goals at a field.

@@ -1,7 +1,10 @@
 package org.quorate.app.widget.finding;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.quorate.advice.Plan;
@@ -12,27 +15,44 @@ import org.quorate.finding.Severity;
 /// Shows the advisor's plan as text, in the same way in every view.
 public final class PlanLabels {
 
+    private static final Set<Proposal.Role> ANSWER = Set.of(Proposal.Role.PURCHASE, Proposal.Role.CHANGE, Proposal.Role.WARNING);
+
     private PlanLabels() {
     }
 
     /// The view around it describes the weakness, unless there are several.
     public static List<Node> of(Plan plan) {
+        return Stream.concat(answer(plan).stream(), details(plan).stream()).toList();
+    }
+
+    /// Returns what to buy, and the changes if the plan has only one step.
+    public static List<Node> answer(Plan plan) {
         List<Node> labels = new ArrayList<>();
-        plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary)));
+        plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary, "strong")));
+        if (plan.proposals().size() == 1) {
+            plan.proposals().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
+                    .sorted(Comparator.comparing(line -> line.role() != Proposal.Role.PURCHASE)).forEach(line -> labels.add(label(line)));
+        }
+        return labels;
+    }
+
+    /// Returns what [#answer] leaves out.
+    public static List<Node> details(Plan plan) {
+        List<Node> labels = new ArrayList<>();
         boolean isNumbered = plan.proposals().size() > 1;
         for (int i = 0; i < plan.proposals().size(); i++) {
             Proposal proposal = plan.proposals().get(i);
             if (isNumbered) {
                 labels.add(Labels.wrapped((i + 1) + ". " + proposal.weakness().description()));
             }
-            proposal.lines().forEach(line -> labels.add(label(line)));
+            proposal.lines().stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
         }
         return labels;
     }
 
     public static Label label(Proposal.Line line) {
         Label label = switch (line.role()) {
-            case CHANGE -> Labels.wrapped(line.text(), "strong");
+            case CHANGE, PURCHASE -> Labels.wrapped(line.text(), "strong");
             case DETAIL -> Labels.wrapped(line.text(), "muted");
             case QUESTION, WARNING -> Labels.wrapped(line.text());
         };

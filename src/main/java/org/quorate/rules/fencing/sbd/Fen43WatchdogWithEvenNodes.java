@@ -1,13 +1,16 @@
 package org.quorate.rules.fencing.sbd;
 
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.rules.TieBreaker;
+import org.quorate.simulate.goal.Requirements;
 
-final class Fen43WatchdogWithEvenNodes implements Rule {
+final class Fen43WatchdogWithEvenNodes implements RequirementRule {
 
     @Override
     public String id() {
@@ -20,13 +23,16 @@ final class Fen43WatchdogWithEvenNodes implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Set<Trait> traits(Problem problem) {
+        return TieBreaker.traits(problem);
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts, Requirements required) {
         int nodes = facts.nodes().clusterNodes().size();
         return nodes <= 2 || nodes % 2 != 0 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()
                 || facts.fencingMatrix().byDevice().noneMatch(row -> row.node().isClusterNode() && row.isByWatchdogOnly()) ? Stream.empty()
-                : Stream.of(Problem.of(nodes + " cluster nodes rely on diskless SBD, but have no quorum device or tie breaker.")
-                        .at("auto_tie_breaker")
-                        .because("After an even split, neither partition has quorum and every node resets itself.")
-                        .fix(Remedy.setQuorumOption("auto_tie_breaker", "1")));
+                : Stream.of(TieBreaker.problem(nodes + " cluster nodes rely on diskless SBD, but have no quorum device or tie breaker.",
+                        "After an even split, neither partition has quorum and every node resets itself.", facts, required));
     }
 }

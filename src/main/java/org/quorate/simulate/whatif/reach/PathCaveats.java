@@ -26,6 +26,7 @@ import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.Route;
+import org.quorate.analysis.UncabledQnetd;
 import org.quorate.analysis.addresses.NodeInterfaces;
 import org.quorate.analysis.addresses.Presence;
 import org.quorate.model.Element;
@@ -98,11 +99,15 @@ public final class PathCaveats {
         return Optional.empty();
     }
 
-    /// A route to another network is known as far as a design can describe it.
+    /// A route to another network is known as far as a design can describe it. As for the goals, the missing ports of a qnetd host
+    /// matter only while a switch of its site is down.
     private static boolean hasCablesToQnetd(Facts facts, PartitionOutcome partition, Outage outage) {
+        Optional<PathAssumption> harmless = UncabledQnetd.in(facts).filter(qnetd -> qnetd.switches().stream().allMatch(outage::works))
+                .map(qnetd -> new PathAssumption(Kind.NO_PORT, qnetd.device().name()));
         return partition.nodes().stream().flatMap(name -> facts.nodes().find(name).stream())
                 .flatMap(node -> facts.flows().quorumDevice(node).stream())
-                .flatMap(flow -> facts.routes().of(flow).state(outage).assumptions().stream()).allMatch(each -> each.kind() == Kind.ROUTED);
+                .flatMap(flow -> facts.routes().of(flow).state(outage).assumptions().stream())
+                .allMatch(each -> each.kind() == Kind.ROUTED || harmless.equals(Optional.of(each)));
     }
 
     /// Without the network of the destination, a path uses no port of its node, even if the design lists some.

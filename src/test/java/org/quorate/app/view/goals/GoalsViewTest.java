@@ -11,9 +11,11 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
+import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
@@ -31,6 +33,7 @@ import org.quorate.model.Settings;
 import org.quorate.model.Switch;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.RestartGoalsTest;
+import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.whatif.impact.Services;
 
 @ExtendWith(WindowExtension.class)
@@ -305,5 +308,39 @@ class GoalsViewTest {
 
     private static Bounds inScene(Node node) {
         return node.localToScene(node.getLayoutBounds());
+    }
+
+    @Test
+    void thePlanIsInViewAndItsCellStaysWhenItTurnsGreen() throws Exception {
+        show(plain.withGoals(List.of(NETWORK.withKinds(List.of(FailureKind.HOST, FailureKind.NETWORK)))));
+        Node preview = window.lookup("#goal-fix-preview").query();
+        assertThat(window.labels(".goal-fix-card .label").getFirst()).startsWith("Buy: ");
+        assertThat(preview.localToScene(preview.getLayoutBounds()).getMaxY()).isLessThan(450);
+
+        ScrollPane side = window.lookup("#goals-side").queryAs(ScrollPane.class);
+        Frames.after(() -> side.setMaxHeight(300));
+        Frames.pass();
+        Frames.after(() -> side.setVvalue(0.8));
+        Frames.pass();
+        double top = side.getContent().localToScene(0, 0).getY();
+        assertThat(top).as("scrolled").isLessThan(side.localToScene(0, 0).getY());
+        window.commit(GoalEdits.intend(Optional.empty(), Optional.empty(), true, false));
+        window.settle();
+        assertThat(side.getContent().localToScene(0, 0).getY()).isCloseTo(top, Offset.offset(2.0));
+
+        fire("#goal-fix-preview");
+        fire("#compare-apply");
+        assertThat(currentCell()).startsWith("shop, Network: ").endsWith("goal met");
+    }
+
+    @Test
+    void aSelectedGuestOffersAGoalForItsServices() throws Exception {
+        Design design = WeakDesigns.read("two-buildings").withGoals(List.of());
+        window.open(design);
+        Frames.after(() -> window.selection().set(Facts.of(design.topology()).nodes().find("labsys").orElseThrow().element()));
+        window.settle();
+        window.dialogs().willAnswer("Add");
+        fire("#node-add-goal");
+        assertThat(window.design().goals()).singleElement().extracting(ServiceGoal::services).isEqualTo(List.of("lis-db"));
     }
 }

@@ -71,7 +71,9 @@ class TwoBuildingsTest {
         Design cabled = read("      place: site1\n", "", "host: umpire", "host: 10.0.0.99", "  hosts:\n",
                 "$0    - {name: third, place: rack-2, ports: [{network: ring0, through: sw-4, address: 10.0.0.99}]}\n");
 
-        assertThat(assumed(withThirdSite(), "rack-1")).contains(assumption);
+        assertThat(assumed(read(), "rack-1")).contains(assumption);
+        assertThat(assumed(withThirdSite(" +- .name: \\w+-qnetd-site.*\n", ""), "rack-1")).contains(assumption);
+        assertThat(assumed(withThirdSite(), "rack-1")).as("the goal is met without a condition").doesNotContain(assumption);
         assertThat(assumed(withThirdSite(), "host:kelp1")).doesNotContain(assumption);
         assertThat(assumed(read(), "site1")).doesNotContain(assumption);
         assertThat(assumed(cabled, "rack-1")).doesNotContain(assumption);

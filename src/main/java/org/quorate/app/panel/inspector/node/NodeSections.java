@@ -41,6 +41,7 @@ public final class NodeSections extends VBox {
     private final VBox levels = new VBox(4);
     private final VBox effects = new VBox(4);
     private final Hyperlink setUp = new Hyperlink("Set up fencing…");
+    private final Button addGoal;
     private final FoldingSection connections = new FoldingSection("Connections", peers);
     private final FoldingSection fencing = new FoldingSection("Fencing levels", levels).with(setUp);
     private final FoldingSection failure;
@@ -56,7 +57,10 @@ public final class NodeSections extends VBox {
         Button simulate = Buttons.of(Command.FAIL_SELECTION.text(), "mdi2f-flask-outline", this::simulate);
         simulate.setId("node-simulate");
         simulate.getStyleClass().add("small");
-        failure = new FoldingSection("", new VBox(6, effects, simulate));
+        addGoal = Buttons.of(Command.ADD_GOAL.text(), "mdi2t-target", () -> actions.run(Command.ADD_GOAL));
+        addGoal.setId("node-add-goal");
+        addGoal.getStyleClass().add("small");
+        failure = new FoldingSection("", new VBox(6, effects, new HBox(8, simulate, addGoal)));
         setUp.setId("node-set-up-fencing");
         setUp.setOnAction(_ -> actions.run(Command.FENCE_ALL));
         setId("node-sections");
@@ -111,6 +115,8 @@ public final class NodeSections extends VBox {
         actions.find(Command.PANEL_FENCING).ifPresent(action -> fencing.visibleProperty().bind(action.enabledProperty()));
         actions.find(Command.FAIL_SELECTION).ifPresent(action -> failure.visibleProperty().bind(action.enabledProperty()));
         setUp.setVisible(node.kind() != Node.Kind.GUEST);
+        addGoal.setVisible(node.kind() == Node.Kind.GUEST);
+        actions.find(Command.ADD_GOAL).ifPresent(action -> addGoal.disableProperty().bind(action.enabledProperty().map(on -> !on)));
         connections.note(summary.note());
         if (peers.getChildren().isEmpty() || summary.peers().isEmpty()) {
             connections.fold(summary.peers().isEmpty());

@@ -35,6 +35,7 @@ public final class RemedyPane extends VBox {
     private final BiConsumer<Edit, List<String>> preview;
     private final VBox questions = new VBox();
     private final VBox card = new VBox();
+    private final VBox details = new VBox(6);
     private Function<List<Assumption>, List<Node>> questionCards = _ -> List.of();
     private Optional<Design> searched = Optional.empty();
     private Optional<RunningTask> search = Optional.empty();
@@ -49,7 +50,7 @@ public final class RemedyPane extends VBox {
         questions.setId("goal-fix-questions");
         questions.managedProperty().bind(Bindings.isNotEmpty(questions.getChildren()));
         getStylesheets().add(Objects.requireNonNull(RemedyPane.class.getResource("remedy.css")).toExternalForm());
-        getChildren().addAll(Labels.of("Plan to meet the goals", "strong"), questions, card);
+        getChildren().addAll(Labels.of("Plan to meet the goals", "strong"), card, questions, details);
         managedProperty().bind(visibleProperty());
         setVisible(false);
         tasks.running().subscribe(() -> search.filter(RunningTask::isCancelled).ifPresent(_ -> showCancelled()));
@@ -74,6 +75,7 @@ public final class RemedyPane extends VBox {
         searched = Optional.empty();
         questions.getChildren().clear();
         card.getChildren().clear();
+        details.getChildren().clear();
         setVisible(false);
     }
 
@@ -124,7 +126,7 @@ public final class RemedyPane extends VBox {
     private void showPlan(Plan plan) {
         questions.getChildren().setAll(questionCards.apply(plan.questions()));
         if (!questions.getChildren().isEmpty()) {
-            questions.getChildren().addFirst(Labels.wrapped("The plan below depends on these missing facts.", "muted"));
+            questions.getChildren().addFirst(Labels.wrapped("The plan depends on these missing facts.", "muted"));
         }
         fill(plan);
         plan.edit().ifPresent(edit -> {
@@ -141,7 +143,8 @@ public final class RemedyPane extends VBox {
         if (!plan.advice().isEmpty() && !plan.isUnsafe()) {
             card.getStyleClass().add("found");
         }
-        card.getChildren().setAll(PlanLabels.of(plan));
+        card.getChildren().setAll(PlanLabels.answer(plan));
+        details.getChildren().setAll(PlanLabels.details(plan));
     }
 
     /// A plan for an older design would overwrite the edits since then.
