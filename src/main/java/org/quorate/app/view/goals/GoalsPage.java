@@ -151,6 +151,7 @@ final class GoalsPage extends BorderPane {
         Optional<GoalTask.Result> result = task.result().filter(_ -> getParent() != null);
         if (result.isEmpty()) {
             shown = Optional.empty();
+            holdScrollPosition();
             details.stop();
             if (getScene() != null && WindowFrame.isWithin(getScene().getFocusOwner(), details)) {
                 wasAnswering = isAsking;
@@ -228,7 +229,7 @@ final class GoalsPage extends BorderPane {
         Optional<GoalColumn> column = column();
         Optional<GoalMatrix> matrix = shown.map(result -> result.overview().matrix());
         isAsking = isAsking && matrix.map(details::hasMissingData).orElse(true);
-        keepScrollPosition();
+        beginTopic();
         if (isAsking && matrix.isPresent()) {
             boolean resumes = (wasAnswering && grid.isFocused()) || details.isFocusWithin();
             details.showMissingData(matrix.get());
@@ -247,16 +248,21 @@ final class GoalsPage extends BorderPane {
         wasAnswering = false;
     }
 
-    /// The plan arrives later than the rest of the panel. Without a least height, the short panel would scroll to its top.
-    private void keepScrollPosition() {
+    /// Scrolls to the top only for another cell or verdict.
+    private void beginTopic() {
         Optional<Object> next = isAsking ? Optional.of(true) : focus().map(each -> List.of(each.row().label(), kind(), each.verdict()));
-        double viewport = side.getViewportBounds().getHeight();
-        double offset = next.equals(topic) ? side.getVvalue() * Math.max(0, details.getHeight() - viewport) : 0;
-        details.setMinHeight(offset > 0 ? offset + viewport : USE_COMPUTED_SIZE);
-        if (offset == 0) {
+        if (!next.equals(topic)) {
             side.setVvalue(0);
         }
         topic = next;
+        holdScrollPosition();
+    }
+
+    /// The panel is shorter while the plan is searched again. Without a least height, it would scroll up.
+    private void holdScrollPosition() {
+        double viewport = side.getViewportBounds().getHeight();
+        double offset = side.getVvalue() * Math.max(0, details.getHeight() - viewport);
+        details.setMinHeight(offset > 0 ? offset + viewport : USE_COMPUTED_SIZE);
     }
 
     private void focusFirstQuestion() {
