@@ -50,6 +50,7 @@ public final class Comparison {
     private final Design before;
     private final Design after;
     private final List<OperatorSetting> kept;
+    private final boolean isOfCluster;
     /// the later design with what scripts keep of the earlier one: these settings, and the state that agents have written
     private final Design deployed;
     private final Optional<Observed> status;
@@ -73,10 +74,12 @@ public final class Comparison {
     private record Impact(List<FailureHarms.Pair> pairs, WorseResults results, List<Consequence> consequences) {
     }
 
-    private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
+    private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
+            boolean isOfCluster) {
         this.before = before;
         this.after = after;
         this.kept = kept;
+        this.isOfCluster = isOfCluster;
         this.checker = checker.forCluster();
         // the earlier design decides, so that both sides begin in the same state
         this.status = startingStatus(checker.described(before), status);
@@ -100,18 +103,20 @@ public final class Comparison {
     ///
     /// @param status how it stands, if its CIB says so
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker) {
-        return of(before, after, status, checker, List.of());
+        return of(before, after, status, checker, List.of(), false);
     }
 
     /// Compares a cluster's files with a design. The settings of the cluster's operators are listed as differences, but the script keeps
     /// them, and so does every prediction.
     public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker) {
         return of(cluster, after, status, checker,
-                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList());
+                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList(), true);
     }
 
-    private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
-        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker, kept);
+    private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
+            boolean isOfCluster) {
+        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker, kept,
+                isOfCluster);
     }
 
     /// Returns the settings of operators that are among the [#changes], but that the script does not change.
@@ -285,7 +290,8 @@ public final class Comparison {
 
     /// The same for variants of the two designs, such as those with hidden passwords.
     public ExportResult script(Design earlier, Design later, ExportOptions options) {
-        return ChangeScript.of(checker.described(earlier), checker.described(OperatorSettings.keep(kept, later)), changes, kept, options);
+        return ChangeScript.of(checker.described(earlier), checker.described(OperatorSettings.keep(kept, later)), changes, kept,
+                isOfCluster, options);
     }
 
     /// Returns the work that the script leaves to the administrator, in order.

@@ -191,7 +191,9 @@ public final class HardwareMatch {
         Deque<Element> described = new ArrayDeque<>();
         for (PhysicalElement element : unmatched(own, other)) {
             for (Element user : users.getOrDefault(element.id(), List.of())) {
-                if (counterpart(user, other).filter(same -> fillsGap(same, user, element.id())).isPresent()) {
+                // A volume without a mirror is simulated as the only copy, so a mirror is never a mere description.
+                Element stated = user instanceof SharedStorage storage ? storage.withoutMirrors() : user;
+                if (counterpart(user, other).filter(same -> fillsGap(same, stated, element.id())).isPresent()) {
                     described.add(element);
                     break;
                 }

@@ -60,7 +60,7 @@ public final class SbdValues {
     }
 
     /// Whether the topology was read from a cluster that runs sbd.
-    private static boolean isRunning(Topology topology) {
+    static boolean isRunning(Topology topology) {
         return topology.cluster().property("have-watchdog").filter(CibBoolean::isTrue).isPresent();
     }
 

@@ -22,6 +22,7 @@ import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.UncheckedHardware;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.corosync.CorosyncExporter;
@@ -66,6 +67,7 @@ public final class ChangeScript {
 
     private final Design after;
     private final List<String> tasks;
+    private final List<String> uncheckedHardware;
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final ExportOptions options;
@@ -87,13 +89,16 @@ public final class ChangeScript {
     private final ScriptText text = new ScriptText();
     private final RunnerCall runner;
 
-    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept, ExportOptions options) {
+    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept, boolean isOfCluster,
+            ExportOptions options) {
         this.after = after;
         this.kept = kept;
         ended = OperatorSettings.missingIn(after, before);
         this.options = options;
         runner = new RunnerCall(text, options.runner());
         tasks = TaskNotice.added(before.info(), after.info());
+        uncheckedHardware = isOfCluster ? UncheckedHardware.besideCluster(before.topology(), after.topology())
+                : UncheckedHardware.between(before.topology(), after.topology());
         version = Adapted.of(after, options.target()).version();
         Side old = side(before);
         Side now = side(after);
@@ -127,13 +132,14 @@ public final class ChangeScript {
     /// @param changes what differs between the two
     /// @throws IllegalArgumentException if pcs has no such target
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
-        return of(before, after, changes, List.of(), options);
+        return of(before, after, changes, List.of(), false, options);
     }
 
     /// @param kept the settings of operators that `after` has taken over from `before`, for the header
+    /// @param isOfCluster whether `before` comes from a cluster's files, and has only borrowed the hardware of `after`
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
-            ExportOptions options) {
-        return new ChangeScript(before, after, changes, kept, options).render();
+            boolean isOfCluster, ExportOptions options) {
+        return new ChangeScript(before, after, changes, kept, isOfCluster, options).render();
     }
 
     /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
@@ -144,7 +150,7 @@ public final class ChangeScript {
         Optional<Setup> setup = PcsPlanner.setup(now, later.version());
         CorosyncCommands commands = corosync(before, after, deviceCommand(setup));
         ManualSteps.Script script = new ManualSteps.Script(setup.flatMap(Setup::sbd), commands.commands(), commands.joining().keySet(),
-                () -> !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty());
+                () -> !new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).parts.isEmpty());
         return new ManualSteps(before, after, changes, script, new RemoteNodeSteps(old, now).all()).asLeftOut();
     }
 
@@ -168,7 +174,7 @@ public final class ChangeScript {
 
     /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
     public static Optional<String> order(Design before, Design after, List<ObjectChange> changes) {
-        return new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).order.map(StopOrder::sentence);
+        return new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).order.map(StopOrder::sentence);
     }
 
     /// The earlier configuration after the script and its manual steps have stopped what must stop first; empty if nothing must.
@@ -309,6 +315,7 @@ public final class ChangeScript {
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), List.of());
+        text.list(UncheckedHardware.TITLE, uncheckedHardware);
         manualSteps.write(text);
     }
 

@@ -23,6 +23,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Term;
 import org.quorate.model.VirtualMachine;
@@ -56,7 +57,24 @@ final class HardwareSteps {
         for (PhysicalElement now : after.topology().all(PhysicalElement.class).toList()) {
             match.earlier(now).filter(old -> !old.equals(now)).ifPresent(old -> compare(new Both(old, now)));
         }
+        after.topology().all(SharedStorage.class).forEach(this::mirror);
         match.links().forEach(this::relink);
+    }
+
+    private void mirror(SharedStorage now) {
+        Optional<SharedStorage> old = match.earlier(now).map(SharedStorage.class::cast);
+        if (old.isEmpty() && !match.installed().contains(now)) {
+            return;
+        }
+        for (Lun volume : now.luns()) {
+            // A change from one mirror to another is an ordinary change of the volume.
+            boolean wasMirrored = old.stream().flatMap(each -> each.luns().stream())
+                    .anyMatch(each -> each.name().equals(volume.name()) && !each.mirrors().isEmpty());
+            for (ElementId copy : wasMirrored ? List.<ElementId>of() : volume.mirrors()) {
+                String text = "Mirror volume %s of %s to %s.".formatted(volume.name(), now.name(), name(after, Optional.of(copy)));
+                changes.add(ManualStep.before(text).about(now.id()));
+            }
+        }
     }
 
     /// The steps for whole objects that come or go.

@@ -9,6 +9,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.UncheckedHardware;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -45,6 +46,7 @@ class ManualStepsTest {
                 - {primitive: ipmi, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.11, pcmk_host_list: n1}}
             """;
     private static final String DESIGN = ROOM + CLUSTER;
+    private static final String MIRRORED = DESIGN.replace("size: 100}]}", "size: 100, mirrors: [san-2]}]}, {name: san-2, place: rack-2}");
     private static final String WITH_SBD = DESIGN + "  sbd: {disks: [/dev/sdx]}\n";
 
     @Test
@@ -59,6 +61,34 @@ class ManualStepsTest {
         assertThat(steps(DESIGN, withoutHardware)).isEmpty();
         assertThat(steps(DESIGN, inNewRack)).isEmpty();
         assertThat(steps(DESIGN, DESIGN.replace("lan, address: 10.0.0.21", "lan, through: sw2, address: 10.0.0.21"))).isEmpty();
+    }
+
+    @Test
+    void theHeaderListsTheHardwareThatOnlyTheLaterDesignDescribes() throws UnusableFileException {
+        assertThat(script(NAMES + CLUSTER, MIRRORED).text()).contains("""
+                # The script does not set up the following. Check that it is in place:
+                #   - san: volume data is mirrored to san-2
+                """, "#   - ash: lan cabled to sw1\n", "#   - birch and san-2: in rack-2\n", "#   - ash: power from pdu-a\n");
+        assertThat(script(DESIGN, DESIGN.replace(": rack-1", ": other")).text()).doesNotContain(UncheckedHardware.TITLE);
+        assertThat(script(DESIGN, MIRRORED).text()).doesNotContain(UncheckedHardware.TITLE);
+    }
+
+    @Test
+    void theFilesOfAClusterConfirmNeitherHardwareNorSbd() throws UnusableFileException {
+        Design design = DesignText.parse("design.yaml", "quorate: 4\n" + MIRRORED + "  sbd: {disks: [/dev/sdx]}\n").design();
+
+        assertThat(ChangeScript.of(design, design, List.of(), List.of(), true, ExportOptions.DEFAULT).text())
+                .contains("#   - SBD: enabled and running on all cluster nodes\n#   - san: volume data is mirrored to san-2\n");
+    }
+
+    @Test
+    void aNewMirrorOfAKnownArrayIsWork() throws UnusableFileException {
+        List<String> work =
+                List.of(BEFORE + "Install and connect shared storage san-2.", BEFORE + "Mirror volume data of san to san-2.");
+
+        assertThat(steps(DESIGN, MIRRORED)).isEqualTo(work);
+        assertThat(steps(DESIGN.replace(", luns: [{name: data, size: 100}]", ""), MIRRORED)).isEqualTo(work);
+        assertThat(steps(MIRRORED, MIRRORED.replace("/one", "/two"))).isEmpty();
     }
 
     @Test

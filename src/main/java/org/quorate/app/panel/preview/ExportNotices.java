@@ -9,7 +9,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.NullMarked;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.diff.Hazard;
-import org.quorate.export.ExportResult;
+import org.quorate.export.change.UncheckedHardware;
 import org.quorate.finding.LeftOut;
 import org.quorate.text.Count;
 
@@ -19,6 +19,7 @@ final class ExportNotices extends VBox {
 
     /// Further sentences are in the tooltip.
     private static final int SHOWN_SENTENCES = 3;
+    private static final int SHOWN_ITEMS = 2;
 
     private final Label interruptions = label("export-interruptions");
     private final Label errors = label("export-errors");
@@ -62,18 +63,23 @@ final class ExportNotices extends VBox {
     void show(ExportRequest request, ExportRequest.Exported exported) {
         List<String> leftOut = exported.shown().leftOut().stream().map(LeftOut::message).toList();
         List<String> warnings = exported.shown().warnings();
+        List<String> risks = exported.hazards().stream().map(Hazard::told).toList();
         List<String> lines = new ArrayList<>();
         if (!warnings.isEmpty()) {
             lines.add(Count.of(warnings.size(), "warning") + ": " + shortened(warnings));
         }
         if (!exported.hazards().isEmpty()) {
-            lines.add("Risks during the change: " + shortened(exported.hazards().stream().map(Hazard::told).toList()));
+            lines.add(listed("Risks during the change:", exported.hazards().stream().map(Hazard::what).toList()));
+        }
+        if (!exported.unchecked().isEmpty()) {
+            lines.add(listed(UncheckedHardware.TITLE, exported.unchecked()));
         }
         interruptions.setText(String.join(" ", exported.interruptions()));
         boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && exported.interruptions().isEmpty() && !request.lacksSelection()
                 && (request.baseline().isPresent() || !request.isChangeScript());
-        lines.add(request.isChangeScript() ? changes(request, exported.whole(), leftOut) : contents(request, leftOut));
-        showExtent(String.join("\n", lines), isComplete, Stream.concat(warnings.stream(), leftOut.stream()).toList());
+        lines.add(request.isChangeScript() ? changes(request, exported, leftOut) : contents(request, leftOut));
+        showExtent(String.join("\n", lines), isComplete,
+                Stream.of(warnings, risks, exported.unchecked(), leftOut).flatMap(List::stream).toList());
         caution.setText(exported.caution().orElse(""));
     }
 
@@ -95,15 +101,27 @@ final class ExportNotices extends VBox {
         return leftOut.isEmpty() ? "The export contains everything that this format supports." : missing;
     }
 
-    private static String changes(ExportRequest request, ExportResult script, List<String> manual) {
+    private static String changes(ExportRequest request, ExportRequest.Exported exported, List<String> manual) {
         if (request.baseline().isEmpty()) {
             return "There is no saved version to compare with. Use File > Compare versions to create a change script from any version.";
         }
         String since = request.startsFromImport() ? "since the import." : "since the last save.";
-        if (script.text().isEmpty()) {
+        if (exported.whole().text().isEmpty()) {
             return "No changes " + since;
         }
-        return manual.isEmpty() ? "The script applies all changes " + since : "Manual steps, not in the script: " + shortened(manual);
+        if (!manual.isEmpty()) {
+            return "The script's header lists %s.".formatted(Count.of(manual.size(), "manual step"));
+        }
+        return "The script applies all %schanges %s".formatted(exported.unchecked().isEmpty() ? "" : "other ", since);
+    }
+
+    /// Shows the first items, each on a line of its own.
+    private static String listed(String title, List<String> items) {
+        StringBuilder text = new StringBuilder(title);
+        for (String item : items.subList(0, Math.min(SHOWN_ITEMS, items.size()))) {
+            text.append("\n• ").append(item);
+        }
+        return text + (items.size() > SHOWN_ITEMS ? "\n• and %d more".formatted(items.size() - SHOWN_ITEMS) : "");
     }
 
     private static String shortened(List<String> sentences) {

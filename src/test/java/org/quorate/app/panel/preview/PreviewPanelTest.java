@@ -248,7 +248,7 @@ class PreviewPanelTest {
         Frames.until(() -> script(window).contains("remove fence-node3"));
         window.settle();
         assertThat(window.labels("#export-complete")).singleElement().asString()
-                .startsWith("Risks during the change: node3 can no longer be fenced");
+                .startsWith("Risks during the change:\n• node3 can no longer be fenced");
 
         Path file = window.home().resolve("change.sh");
         window.dialogs().willChoose(file);
