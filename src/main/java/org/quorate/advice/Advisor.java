@@ -125,14 +125,26 @@ public final class Advisor {
         return DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts());
     }
 
+    /// A free change can merely shift a weakness to a failure that is missed anyway. It then disappears if its weakness is treated last.
     private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {
+        Plan plan = inOrder(aim, start, skipped, List.of(), progress);
+        List<Weakness> shifted = plan.reworkedAdvice().stream().map(Advice::weakness).toList();
+        if (shifted.isEmpty()) {
+            return plan;
+        }
+        Plan other = inOrder(aim, start, skipped, shifted, _ -> {});
+        return other.isShorterThan(plan) ? other : plan;
+    }
+
+    private Plan inOrder(Aim aim, CheckedDesign start, List<Weakness> skipped, List<Weakness> last, Consumer<Plan> progress) {
         Set<Object> settled = new HashSet<>();
         skipped.forEach(weakness -> settled.addAll(weakness.keys()));
         List<Proposal> proposals = new ArrayList<>();
         CheckedDesign current = start;
         List<Weakness> open = aim.weaknesses(current, settled);
         while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
-            Proposal proposal = new AdviceSearch(aim, open.getFirst(), current, checker.rules()).run();
+            Weakness next = open.stream().filter(each -> last.stream().noneMatch(each::overlaps)).findFirst().orElse(open.getFirst());
+            Proposal proposal = new AdviceSearch(aim, next, current, checker.rules()).run();
             proposals.add(proposal);
             settled.addAll(proposal.weakness().keys());
             if (proposal instanceof Advice advice) {

@@ -31,7 +31,7 @@ class GoalPlanTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             san-one-switch    | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 ports]
-            san-one-switch    | STORAGE | Mirror array to a second array                   | [1 array, 1 port]
+            san-one-switch    | STORAGE | Mirror array to a second array                   | [1 array, 1 port, 2 power connections]
             qnetd-behind-room | SITE    | Add a direct site link between room-b and room-c | [1 site link]
             qnetd-by-address  | HOST    | Move arbiter to a separate host                  | [1 host, 2 ports, 2 power connections]
             """)
@@ -64,7 +64,7 @@ class GoalPlanTest {
         assertThat(found.questions()).containsAll(cell.conditions());
         assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b", "array-a");
         SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
-        assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isEmpty());
+        assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isPresent());
         assertThat(mirror.supplies()).hasSize(2).allMatch(supply -> supply.source().isPresent() && supply.outlet().isEmpty());
     }
 
@@ -149,7 +149,7 @@ class GoalPlanTest {
         Plan plan = Advise.goals(design);
 
         assertThat(plan.edit().orElseThrow().label()).contains("the qnetd host witness to gatehouse");
-        assertThat(plan.questions()).extracting(Assumption::fact).containsOnly(MissingFact.WITNESS, MissingFact.SWITCHES);
+        assertThat(plan.questions()).extracting(Assumption::fact).containsOnly(MissingFact.SWITCHES);
         AdviceLawTest.assertPromisesAreKept(design, plan);
     }
 

@@ -163,7 +163,15 @@ record Installation(Trouble trouble) {
     private List<Port> reconnected(List<Port> ports, Optional<ElementId> place) {
         List<Port> result = new ArrayList<>();
         for (Port port : ports) {
-            List<ElementId> local = switches(port.network(), place);
+            List<ElementId> local = new ArrayList<>(switches(port.network(), place));
+            // Ports on different switches stay so, even if one of these is down in this failure.
+            List<ElementId> used = ports.stream().filter(each -> each.network().equals(port.network()))
+                    .flatMap(each -> each.through().stream()).distinct().toList();
+            for (ElementId old : used) {
+                if (!local.isEmpty() && local.size() < used.size() && !local.contains(old) && isSameSite(Optional.of(old), place)) {
+                    local.add(old);
+                }
+            }
             int earlier = (int) result.stream().filter(each -> each.network().equals(port.network())).count();
             result.add(local.isEmpty() || port.through().isEmpty() ? port
                     : new Port(port.network(), Optional.of(local.get(earlier % local.size())), port.address()));
@@ -177,6 +185,23 @@ record Installation(Trouble trouble) {
         boolean addsSwitch = changed.stream().anyMatch(each -> each instanceof Switch && trouble.topology().find(each.id()).isEmpty());
         Edit put = Edit.put(label, changed);
         return addsSwitch ? Edit.of(label, design -> design.withTopology(PortSwitches.inferredIn(design.topology()))).then(put) : put;
+    }
+
+    /// Returns the supplies that a copy needs: those of its model, or else as many as the hosts have.
+    List<PowerSupply> suppliesLike(Equipment model) {
+        return !model.supplies().isEmpty() ? model.supplies()
+                : trouble.topology().all(Host.class).map(Host::supplies).max(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    /// Returns a working site that has neither of two locations, preferably that of the quorum device.
+    Optional<ElementId> thirdSite(Optional<ElementId> one, Optional<ElementId> other) {
+        if (isSameSite(one, other)) {
+            return Optional.empty();
+        }
+        Optional<ElementId> ofQnetd = site(trouble.topology().quorumDevice().flatMap(trouble.facts().endpoints()::place));
+        return Stream.concat(ofQnetd.stream(), trouble.topology().all(Site.class).map(Site::id))
+                .filter(site -> !isSameSite(Optional.of(site), one) && !isSameSite(Optional.of(site), other))
+                .filter(trouble.outage()::works).findFirst();
     }
 
     static List<Port> withoutAddresses(List<Port> ports) {

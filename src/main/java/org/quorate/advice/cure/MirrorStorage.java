@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.advice.cure.Installation.Installed;
 import org.quorate.analysis.Flow;
+import org.quorate.compose.cabling.FreeAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -50,7 +51,8 @@ final class MirrorStorage implements Cure {
         Installation installation = new Installation(trouble);
         String name = trouble.freeName(array.name());
         SharedStorage copy = new SharedStorage(NaturalId.free(trouble.topology().elements(), SharedStorage.class, name), name,
-                array.place(), array.protocol(), List.of(), array.supplies(), Installation.withoutAddresses(array.ports()));
+                array.place(), array.protocol(), List.of(), installation.suppliesLike(array),
+                FreeAddresses.like(array.ports(), trouble.topology()));
         return mirror(array, installation.installed(copy, place), "a second array" + installation.in(place), Effort.MACHINE, trouble);
     }
 
@@ -62,6 +64,8 @@ final class MirrorStorage implements Cure {
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
                 : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.equipment().id())).distinct().toList()));
+        Optional<ElementId> witness = new Installation(trouble).thirdSite(array.place(), second.equipment().place());
+        luns.replaceAll(lun -> lun.mirrors().isEmpty() ? lun : lun.withWitness(lun.witness().or(() -> witness)));
         SharedStorage mirrored = array.withLuns(luns);
         List<Element> changed = new ArrayList<>(second.elements());
         changed.addFirst(mirrored);

@@ -34,6 +34,7 @@ final class CableLayer {
     private final CablingDraft draft;
     private final CabledDevices devices;
     private final List<CableRow> rows;
+    private final boolean proposesAddresses;
     private final SwitchChoice switches;
     private final FreeAddresses addresses;
     private final RingLinks rings;
@@ -43,7 +44,9 @@ final class CableLayer {
     private final Map<ElementId, Integer> cables = new HashMap<>();
     private final List<String> misplaced = new ArrayList<>();
 
-    CableLayer(Design design, Facts facts, CabledDevices devices, List<CableRow> rows) {
+    /// @param proposesAddresses whether a device that is new to a network gets a free address
+    CableLayer(Design design, Facts facts, CabledDevices devices, List<CableRow> rows, boolean proposesAddresses) {
+        this.proposesAddresses = proposesAddresses;
         draft = new CablingDraft(design);
         this.devices = devices;
         this.rows = rows;
@@ -99,7 +102,7 @@ final class CableLayer {
             device = PortEdits.plugged(device, row.id(), Optional.of(connect(row, device, leastUsed(row, device, wanted))));
         }
         if (cables.getOrDefault(row.id(), 0) > before) {
-            draft.put(addressed(device, row, isNewToNetwork));
+            draft.put(addressed(device, row, isNewToNetwork && proposesAddresses));
         }
     }
 

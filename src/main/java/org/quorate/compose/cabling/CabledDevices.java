@@ -94,6 +94,11 @@ final class CabledDevices {
         return pdus;
     }
 
+    /// Whether a host has no port, and gets none on a ring because it runs no cluster node.
+    boolean hasBareOutsider() {
+        return !memberHosts.isEmpty() && hosts.stream().anyMatch(host -> host.ports().isEmpty() && !memberHosts.contains(host.id()));
+    }
+
     boolean isAll() {
         return isAll;
     }

@@ -3,10 +3,13 @@ package org.quorate.compose.cabling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.address.PaddedAddress;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
@@ -73,7 +76,34 @@ public final class CablingSetup {
     public CablingResult result(List<CableRow> rows) {
         List<CableRow> effective = rows.stream().filter(row -> row.isWanted() || hasFixedSubnet(row)).toList();
         effective.stream().filter(row -> !hasFixedSubnet(row)).forEach(row -> checkSubnet(row, effective));
-        return new CableLayer(design, facts, devices, effective).lay();
+        return new CableLayer(design, facts, devices, effective, true).lay();
+    }
+
+    /// Records that the existing cables follow a pattern. It adds no Corosync link. An imported cluster gets no address, and only the
+    /// networks and subnets that its addresses or its arrays show.
+    public CablingResult describe(CablePattern pattern) {
+        boolean isImported = DesignOrigin.isImported(design.topology());
+        List<CableRow> rows = new ArrayList<>();
+        for (CableRow proposed : proposal()) {
+            CableRow row = proposed.withPattern(pattern);
+            if (row.purpose() == Network.Purpose.CLUSTER && row.link().isPresent()) {
+                row = row.withWanted(row.link().getAsInt() < Math.max(1, facts.links().count()));
+            }
+            if (isImported && !hasFixedSubnet(row) && !hasKnownAddress(row)) {
+                row = row.withSubnet(Optional.empty())
+                        .withWanted(
+                                row.isWanted() && (!isNew(row) || row.purpose() != Network.Purpose.SERVICE || devices.hasBareOutsider()));
+            }
+            if (row.isWanted() || hasFixedSubnet(row)) {
+                rows.add(row);
+            }
+        }
+        return new CableLayer(design, facts, devices, rows, !isImported).lay();
+    }
+
+    private boolean hasKnownAddress(CableRow row) {
+        KnownAddresses known = new KnownAddresses(design.topology(), facts);
+        return Stream.of(known.on(row), known.ofServices(), known.ofManagement()).flatMap(List::stream).anyMatch(row::contains);
     }
 
     /// Returns the whole cabling as one edit.

@@ -1,5 +1,6 @@
 package org.quorate.compose.cabling;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,10 +11,12 @@ import java.util.stream.Collectors;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.compose.Addresses;
+import org.quorate.model.Network;
+import org.quorate.model.Port;
 import org.quorate.model.Topology;
 
 /// Assigns unused addresses in the subnets of networks.
-final class FreeAddresses {
+public final class FreeAddresses {
 
     /// Lower numbers are left for routers and switches.
     private static final int FIRST_HOST = 11;
@@ -27,13 +30,30 @@ final class FreeAddresses {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    /// Returns the ports for a copy of a device. Each fixed address is replaced by a free one, or left out if the subnet is unknown.
+    public static List<Port> like(List<Port> ports, Topology topology) {
+        FreeAddresses free = new FreeAddresses(topology);
+        List<Port> copies = new ArrayList<>();
+        for (Port port : ports) {
+            Optional<String> address = port.isDynamic() ? port.address()
+                    : port.address().flatMap(_ -> topology.find(port.network(), Network.class)).flatMap(Network::subnet)
+                            .flatMap(Subnet::parse).flatMap(subnet -> free.take(subnet, List.of()));
+            copies.add(new Port(port.network(), port.through(), address));
+        }
+        return copies;
+    }
+
     int assigned() {
         return assigned;
     }
 
     /// Prefers the last number of the device's first other address. Empty: the network has no subnet, or is full.
     Optional<String> take(CableRow row, List<String> others) {
-        Optional<IpAddress> address = row.subnet().flatMap(subnet -> like(subnet, others).or(() -> next(subnet)));
+        return row.subnet().flatMap(subnet -> take(subnet, others));
+    }
+
+    private Optional<String> take(Subnet subnet, List<String> others) {
+        Optional<IpAddress> address = like(subnet, others).or(() -> next(subnet));
         if (address.isPresent()) {
             used.add(address.get());
             assigned++;

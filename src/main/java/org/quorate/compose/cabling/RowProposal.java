@@ -36,7 +36,7 @@ final class RowProposal {
     private final KnownAddresses known;
     private final Fresh fresh;
     private final List<CableRow> rows = new ArrayList<>();
-    /// A design that has cables gets further networks only on request.
+    /// A design that has cables gets further networks only on request, or for devices that would otherwise get no cable.
     private final boolean isUncabled;
     private final Optional<Network> spareRing;
 
@@ -99,8 +99,10 @@ final class RowProposal {
 
     private void addOthers() {
         addExisting(Network.Purpose.CLUSTER);
-        addUsual(Network.Purpose.SERVICE, "clients", isUncabled);
-        addUsual(Network.Purpose.STORAGE, "storage", isUncabled && devices.arrays().stream().anyMatch(array -> array.ports().isEmpty()));
+        addUsual(Network.Purpose.SERVICE, "clients", isUncabled || devices.hasBareOutsider());
+        boolean needsOwnNetwork = isUncabled || CabledDevices.first(rows, Network.Purpose.SERVICE).isEmpty();
+        addUsual(Network.Purpose.STORAGE, "storage",
+                needsOwnNetwork && devices.arrays().stream().anyMatch(array -> array.ports().isEmpty()));
         addUsual(Network.Purpose.MANAGEMENT, "management",
                 isUncabled || devices.hosts().stream().anyMatch(host -> host.controller().isPresent() && host.bmcPort().isEmpty()));
     }

@@ -17,9 +17,9 @@ public final class NewFeed {
     private NewFeed() {
     }
 
-    /// A feed that has no site and supplies nothing yet.
-    public static Offer unused(Design design, Facts facts) {
-        PowerFeed feed = new NewPlace(new Draft(design, facts)).newFeed(Optional.empty());
+    /// A feed that supplies nothing yet.
+    public static Offer unused(Design design, Facts facts, Optional<ElementId> site) {
+        PowerFeed feed = new NewPlace(new Draft(design, facts)).newFeed(site);
         return Offer.adding("Add " + feed.name(), feed.name() + " becomes a power feed", List.of(feed));
     }
 

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.designfile.ElementEntries;
 import org.quorate.model.Components;
-import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Elements;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
@@ -64,7 +64,7 @@ public final class UncheckedHardware {
         if (cluster.cluster().sbd().isPresent() && design.cluster().sbd().isPresent() && !SbdValues.isRunning(cluster)) {
             lines.add("SBD: enabled and running on all cluster nodes");
         }
-        lines.addAll(between(Design.EMPTY.topology(), design));
+        lines.addAll(between(design.withElements(Elements.EMPTY), design));
         return lines;
     }
 

@@ -22,6 +22,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.VirtualMachine;
@@ -55,7 +56,7 @@ public record Conditions(Facts facts) {
         outages.forEach((clause, all) -> {
             List<ElementId> named = avoided(clause, all);
             Set<ElementId> failed = all.stream().flatMap(outage -> outage.failed().stream()).map(Part::element).collect(Collectors.toSet());
-            String condition = text(clause, named, names(withoutLinks(failed)));
+            String condition = ofOnlyCopy(clause, named, kind).orElseGet(() -> text(clause, named, names(withoutLinks(failed))));
             boolean isShared = clause.needsAll() || clause.dependencies().size() > 1;
             for (PossibleDependency each : clause.dependencies()) {
                 assumptions.add(new Assumption(each.fact(), Optional.of(each.part()), name(each.part().element()), List.of(kind),
@@ -94,6 +95,17 @@ public record Conditions(Facts facts) {
     private List<ElementId> withoutLinks(Set<ElementId> taken) {
         List<ElementId> others = taken.stream().filter(id -> facts.topology().find(id, SiteLink.class).isEmpty()).toList();
         return others.isEmpty() ? List.copyOf(taken) : others;
+    }
+
+    /// If an array may be in no rack, a new rack is no answer either, because the goal then covers that one too. The same holds for sites.
+    private Optional<String> ofOnlyCopy(Clause clause, List<ElementId> avoided, FailureKind kind) {
+        PossibleDependency first = clause.dependencies().getFirst();
+        Class<? extends Element> place = kind == FailureKind.RACK ? Rack.class : Site.class;
+        boolean isOnlyCopy = (kind == FailureKind.RACK || kind == FailureKind.SITE) && clause.dependencies().size() == 1
+                && first.fact() == MissingFact.PLACE && areAll(List.of(first.part().element()), SharedStorage.class)
+                && facts.topology().all(place).map(Element::id).allMatch(avoided::contains);
+        return isOnlyCopy ? Optional.of("the data on %s survives the failure of its %s".formatted(first.subject(),
+                kind == FailureKind.RACK ? "rack" : "site")) : Optional.empty();
     }
 
     /// @param failed the names of the objects whose failures can miss the goal

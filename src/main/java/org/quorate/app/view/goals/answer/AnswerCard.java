@@ -39,6 +39,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
+import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
@@ -138,6 +139,12 @@ final class AnswerCard extends VBox {
         caption.setLabelFor(created.node());
         form.getChildren().setAll(new VBox(3, caption, created.node()));
         editor = Optional.of(created);
+        // Without any storage, the list would offer nothing. The links below answer with one click.
+        boolean hasChoice = !isAboutDisks() || draft.topology().all(SharedStorage.class).findAny().isPresent();
+        for (Node part : List.of(form, apply)) {
+            part.setVisible(hasChoice);
+            part.setManaged(hasChoice);
+        }
         addRows(context, (EditorType<Object>) field.editor());
         creations.getChildren().clear();
         if (isAboutDisks()) {
@@ -220,11 +227,15 @@ final class AnswerCard extends VBox {
         if (values.getFirst() instanceof Optional<?>) {
             dropAdditions();
         }
-        offers(Facts.of(draft.topology())).stream().skip(position).findFirst().ifPresent(creation -> {
-            additions = additions.then(creation.edit());
-            draft = creation.edit().apply(draft);
-            change(value -> creation.usedIn(chosen.getFirst().field().component(), value));
-        });
+        for (List<FactField> sharing : Groups.of(chosen, new NewAnswers(draft, session.facts())::feedSite)) {
+            List<Creation> offers = new NewAnswers(draft, Facts.of(draft.topology())).of(sharing.getFirst());
+            if (position < offers.size()) {
+                Creation creation = offers.get(position);
+                additions = additions.then(creation.edit());
+                draft = creation.edit().apply(draft);
+                sharing.forEach(field -> changeOne(chosen.indexOf(field), value -> creation.usedIn(field.field().component(), value)));
+            }
+        }
         if (isAboutDisks()) {
             apply();
         }
@@ -334,6 +345,7 @@ final class AnswerCard extends VBox {
     static Hyperlink link(String id, String text, Runnable action) {
         Hyperlink link = new Hyperlink(text);
         link.setId(id);
+        link.setWrapText(true);
         link.setOnAction(_ -> action.run());
         return link;
     }

@@ -126,6 +126,7 @@ public final class Answers {
             switches.patterns().forEach((label, pattern) -> card.getChildren()
                     .add(AnswerCard.link("answer-" + pattern.name().toLowerCase(Locale.ROOT).replace('_', '-'), label,
                             () -> session.commit(switches.edit(pattern)))));
+            card.getChildren().add(Labels.wrapped(switches.sideEffects(), "muted"));
         }
         card.getChildren().add(AnswerCard.link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(alike.all())));
         return card;

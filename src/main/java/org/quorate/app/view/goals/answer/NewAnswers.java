@@ -12,6 +12,7 @@ import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Site;
@@ -46,12 +47,18 @@ record NewAnswers(Design design, Facts facts) {
             case "site", "witness" -> List.of(site());
             case "rack" -> List.of(dropped("New rack", PaletteItem.RACK));
             case "machine", "host" -> List.of(dropped("New host", PaletteItem.HOST));
-            case "feed", "source", "supplies" -> List.of(new Creation("New feed", NewFeed.unused(design, facts)));
+            case "feed", "source", "supplies" -> List.of(new Creation("New feed", NewFeed.unused(design, facts, feedSite(field))));
             case "through" -> List.of(networkSwitch(field));
             case "storage" -> List.of(dropped("New storage", PaletteItem.STORAGE));
             case "ports", "port" -> hasNetwork ? List.of() : List.of(dropped("New network", PaletteItem.NETWORK));
             default -> List.of();
         };
+    }
+
+    /// Returns the site of a new feed, because two buildings do not share one. Empty for other fields, whose objects share a new object.
+    Optional<ElementId> feedSite(FactField field) {
+        boolean isPower = List.of("feed", "source", "supplies").contains(field.field().component());
+        return isPower ? PlaceTree.of(design.topology()).site(field.object()) : Optional.empty();
     }
 
     private Creation dropped(String label, PaletteItem item) {

@@ -21,6 +21,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
+import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
@@ -155,6 +156,21 @@ class AnswersTest {
         showCase("window-ship/shop-met", "      place: rack-1\n", "", "      place: rack-2\n", "", "      place: rack-3\n", "");
 
         assertThat(window.lookup("#answer-row-3").queryAll()).hasSize(1);
+    }
+
+    @Test
+    void eachSiteGetsANewFeedOfItsOwn() throws Exception {
+        window.open(design("imported-guests", "[rack]", "[power]",
+                "  racks: [{name: rack-1}, {name: rack-2}, {name: rack-3}, {name: rack-4}]", """
+                          sites: [{name: east}, {name: west}]
+                          racks: [{name: rack-1, site: east}, {name: rack-2, site: west}, {name: rack-3, site: west}, {name: rack-4}]\
+                        """));
+        window.run(Command.VIEW_GOALS);
+        window.settle();
+        fire("#answer-new-1");
+        fire("#answer-apply");
+
+        assertThat(window.design().topology().all(PowerFeed.class)).hasSize(2).allMatch(feed -> feed.site().isPresent());
     }
 
     @Test
