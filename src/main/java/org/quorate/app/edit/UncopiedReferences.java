@@ -56,8 +56,7 @@ final class UncopiedReferences {
     private static final List<Whole> WHOLES = List.of(
             new Whole("SBD settings", design -> cluster(design).sbd().isPresent(),
                     (_, clip) -> clip.fenceDevices().anyMatch(device -> NEEDING_SBD.contains(FenceAgent.of(device.agent().type())))),
-            new Whole("Corosync settings", design -> !cluster(design).corosync().equals(Corosync.DEFAULT),
-                    UncopiedReferences::hasAllNodes),
+            new Whole("Corosync settings", UncopiedReferences::hasCorosyncSettings, UncopiedReferences::hasAllNodes),
             new Whole("cluster properties", design -> !cluster(design).properties().isEmpty(), UncopiedReferences::hasAllNodes),
             new Whole("resource defaults", design -> !cluster(design).resourceDefaults().isEmpty(),
                     UncopiedReferences::hasResources),
@@ -145,5 +144,11 @@ final class UncopiedReferences {
         WHOLES.stream().filter(whole -> pasted.lines().anyMatch(whole.line()::equals) && !whole.has().test(into)).map(Whole::words)
                 .forEach(parts::add);
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
+    }
+
+    /// A link without options is no setting: pasting its network creates it again.
+    private static boolean hasCorosyncSettings(Design design) {
+        Corosync corosync = cluster(design).corosync();
+        return !corosync.withLinks(corosync.links().stream().filter(link -> !link.options().isEmpty()).toList()).equals(Corosync.DEFAULT);
     }
 }
