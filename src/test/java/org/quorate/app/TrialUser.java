@@ -145,6 +145,10 @@ final class TrialUser {
         Event.fireEvent(focus(),
                 new KeyEvent(KeyEvent.KEY_PRESSED, "", "", keys.getCode(), keys.getShift() == KeyCombination.ModifierValue.DOWN,
                         shortcut && !isMac, keys.getAlt() == KeyCombination.ModifierValue.DOWN, shortcut && isMac));
+        if (keys.getAlt() == KeyCombination.ModifierValue.DOWN) {
+            // Until Alt is released, the mnemonics of the menu bar take their letters.
+            Event.fireEvent(focus(), new KeyEvent(KeyEvent.KEY_RELEASED, "", "", KeyCode.ALT, false, false, false, false));
+        }
     }
 
     private Node focus() {
