@@ -18,7 +18,6 @@ import org.quorate.compose.naming.GeneratedValues;
 import org.quorate.compose.services.Location;
 import org.quorate.model.AgentName;
 import org.quorate.model.Element;
-import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -92,25 +91,17 @@ final class NewVirtualMachine {
     }
 
     private Offer managed(Fresh fresh, VirtualMachine vm, Primitive resource, Optional<Node> node, String what) {
-        List<ElementId> storage = commonStorage();
-        String disks = storage.stream().flatMap(id -> draft.topology().find(id).stream()).map(each -> ", with disks on " + each.name()).findFirst().orElse("");
-        List<Element> made = new ArrayList<>(List.of(vm.withStorage(storage), Location.sticky(draft, resource)));
+        List<Element> made = new ArrayList<>(List.of(vm, Location.sticky(draft, resource)));
         if (node.isPresent() && !node.get().isClusterNode()) {
             Edit adding = Edit.put("Add virtual machine " + vm.name(), made);
             Offer placed = new Location(draft.next(adding.apply(draft.design())), resource.name(), fresh).on("it", node.get(), vm.id()).getFirst();
-            return new Offer(vm.name() + " becomes a " + what + disks + "; " + placed.effect(), adding.then(placed.edit()), placed.shows());
+            return new Offer(vm.name() + " becomes a " + what + "; " + placed.effect(), adding.then(placed.edit()), placed.shows());
         }
         Location location = new Location(draft, resource.name(), fresh);
         made.add(location.onClusterNodes());
         node.ifPresent(host -> made.add(location.preference(host.name())));
         String where = node.map(host -> "; it will prefer " + host.name() + " (score " + Location.PREFERENCE.text() + ")").orElse("; the cluster chooses its host");
-        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + disks + where, made);
-    }
-
-    /// Returns the storage of the managed VMs if they all have the same, and otherwise nothing.
-    private List<ElementId> commonStorage() {
-        List<List<ElementId>> used = draft.all(VirtualMachine.class).filter(vm -> draft.role(vm).isManaged()).map(VirtualMachine::storage).distinct().toList();
-        return used.size() == 1 ? used.getFirst() : List.of();
+        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
     }
 
     private Offer member(Optional<Element> place) {

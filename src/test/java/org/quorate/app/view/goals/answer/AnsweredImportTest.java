@@ -11,11 +11,8 @@ import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Plan;
 import org.quorate.analysis.Facts;
-import org.quorate.compose.Offer;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CablingSetup;
-import org.quorate.compose.drop.PaletteDrop;
-import org.quorate.compose.drop.PaletteItem;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -28,7 +25,6 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.Assumption;
@@ -109,14 +105,6 @@ class AnsweredImportTest {
         assertThat(mirror.supplies()).isEqualTo(after.named(Host.class, "mill2").orElseThrow().supplies());
         assertThat(after.named(SharedStorage.class, "san-1").orElseThrow().luns().getFirst().witness())
                 .isEqualTo(after.named(Site.class, "lobby").map(Site::id));
-    }
-
-    @Test
-    void aNewGuestIsOnTheStorageOfTheOthers() throws Exception {
-        Design design = parse(text());
-        Offer guest = PaletteDrop.of(design, Facts.of(design.topology()), PaletteItem.GUEST_NODE, Optional.empty()).choices().getFirst();
-
-        assertThat(guest.edit().apply(design).topology().all(VirtualMachine.class)).hasSize(3).noneMatch(vm -> vm.storage().isEmpty());
     }
 
     @Test
