@@ -96,7 +96,7 @@ classpath_in() (
 )
 
 # train MODE CLASSPATH FOLDER: runs the command or the window once, and keeps the loaded classes in FOLDER/MODE.aot.
-# The output goes to target/MODE.log. A failed run leaves no cache.
+# The output goes to target/MODE.log. A failed run leaves no cache, also if Java reports success and writes an empty one.
 train() (
     local cache=$3/$1.aot fresh=$3/$1.$$ run
     case $1 in
@@ -110,7 +110,7 @@ train() (
     trap 'rm -f "$fresh" "$fresh".*' EXIT
     rm -f "$cache"
     "$jdk/bin/java" "@$root/packaging/$1.options" -XX:AOTCacheOutput="$fresh" -cp "${jars%:*}" "${run[@]}" \
-        < /dev/null > "$root/target/$1.log" 2>&1 && mv "$fresh" "$cache"
+        < /dev/null > "$root/target/$1.log" 2>&1 && [[ -s $fresh ]] && mv "$fresh" "$cache"
 )
 
 # train_if_stale MODE CLASSPATH. Quorate also runs without a cache, so a failure is only reported, and not repeated until a jar changes.

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 
 /// Runs the commands that people wait for once each, so that the launcher can keep what they load in a cache for later starts.
+///
+/// Java 25 writes no cache with more than about 24,000 method types. The report would add a quarter and exceed that, so it is left out.
 final class Rehearsal {
 
     private Rehearsal() {
@@ -29,9 +31,6 @@ final class Rehearsal {
         codes.add(commands.run("sweep", designs.getFirst()));
         codes.add(commands.run("simulate", designs.getFirst(), "--fail", "host:node1"));
         codes.add(commands.run("export", designs.getFirst(), "--format", "pcs"));
-        Path report = Files.createTempFile("quorate", ".pdf");
-        codes.add(commands.run("export", designs.getFirst(), "--format", "report", "-o", report.toString()));
-        Files.delete(report);
         Path changed = Files.createTempFile("quorate", ".yaml");
         Files.writeString(changed, Files.readString(Path.of(designs.getFirst())).replace("stickiness: ", "stickiness: 1"));
         codes.add(commands.run("diff", designs.getFirst(), changed.toString()));

@@ -73,7 +73,7 @@ class CommandsTest {
     void theLaunchersRehearsalRunsEachCommandToItsEnd() throws IOException {
         assertThat(Files.readString(Path.of("packaging/source-tree.bash"))).contains(Rehearsal.class.getName() + " ");
         Streams streams = new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()), new PrintStream(new ByteArrayOutputStream()), false);
-        assertThat(Rehearsal.run(commands(streams), List.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0, 1);
+        assertThat(Rehearsal.run(commands(streams), List.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 1);
     }
 
     @Test
