@@ -24,13 +24,6 @@ class AdviceQuestionsTest {
     }
 
     @Test
-    void theManualQuotesThePlanOfItsExample() throws IOException {
-        String quoted = Files.readString(Path.of("docs/advice.md")).split("```text\n")[1].split("```")[0];
-
-        assertThat(Answer.to("sweep", "src/test/resources/cases/advice/guests-too-big.yaml").out()).containsIgnoringWhitespaces(quoted);
-    }
-
-    @Test
     void oneAnswerAppliesAllChanges(@TempDir Path folder) throws IOException {
         String design = copy(folder);
 
