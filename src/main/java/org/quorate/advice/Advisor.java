@@ -117,8 +117,16 @@ public final class Advisor {
             return forGoals();
         }
         // A service can recover from the failure, even if no change makes it fast enough for its goal.
-        Plan own = plan(new ScenarioAim(scenarios, kinds), start, List.of(), _ -> {});
-        return missesGoal && own.advice().isEmpty() ? forGoals() : own;
+        Aim aim = new ScenarioAim(scenarios, kinds);
+        Plan own = plan(aim, start, List.of(), _ -> {});
+        boolean isUnanswered = own.advice().isEmpty() && (missesGoal || (!own.proposals().isEmpty() && isReachedWithGoals(aim)));
+        return isUnanswered ? forGoals() : own;
+    }
+
+    /// Whether the plan for the goals also cures failures that no goal covers, such as that of the only rack of a site.
+    private boolean isReachedWithGoals(Aim aim) {
+        List<Advice> advice = forGoals().advice();
+        return !advice.isEmpty() && aim.weaknesses(advice.getLast().after(), Set.of()).isEmpty();
     }
 
     private CheckedDesign freshStart() {

@@ -50,7 +50,7 @@ final class UncoveredFailures {
     static CheckResult markedBeyondGoals(CheckResult result, Facts facts, GoalMatrix matrix) {
         List<Finding> findings = result.findings().stream()
                 .map(each -> isBeyondGoals(each, facts, matrix)
-                        ? each.with(Trait.BEYOND_GOALS).withMessage(each.message() + " No goal depends on this.") : each)
+                        ? each.with(Trait.BEYOND_GOALS).withMessage(each.message() + " The goals are met in spite of this.") : each)
                 .toList();
         return new CheckResult(findings, result.muted(), result.unjudged());
     }

@@ -2,15 +2,19 @@ package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignFile;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Rack;
 import org.quorate.simulate.goal.search.WeakDesigns;
 
 /// Findings do not lead away from the plan for the goals, and do not seem to contradict a met goal.
@@ -53,10 +57,23 @@ class OneAnswerTest {
     }
 
     @Test
-    void aFindingBesideMetGoalsSaysThatNoneDependsOnIt() {
+    void aFailureWithoutAGoalGetsThePlanForTheGoalsIfOnlyThatCuresIt() throws Exception {
+        Design design = DesignFile.read(Path.of("src/test/resources/cases/window-ship/two-buildings-one-array.yaml")).design();
+        Advisor advisor = Advise.advisor(design);
+        List<Finding> findings = Advise.CHECKER.check(design).findings();
+        ElementId rack = design.topology().named(Rack.class, "rack-1").orElseThrow().id();
+        Finding quorum =
+                findings.stream().filter(each -> each.rule().equals("DOM-01") && each.subjects().contains(rack)).findFirst().orElseThrow();
+
+        assertThat(advisor.forFinding(quorum, List.of(quorum))).isSameAs(advisor.forGoals());
+        assertThat(advisor.forGoals().remarks()).anyMatch(line -> line.contains("with a witness in qnetd-site"));
+    }
+
+    @Test
+    void aFindingBesideMetGoalsSaysThatTheyAreMet() {
         Finding unfenced = finding(withIdleRemote("qnetd-site"), "DOM-02");
 
-        assertThat(unfenced.message()).endsWith("idle cannot be fenced. No goal depends on this.");
+        assertThat(unfenced.message()).endsWith("idle cannot be fenced. The goals are met in spite of this.");
         assertThat(unfenced.severity()).isEqualTo(Severity.ERROR);
         assertThat(finding(withIdleRemote("site2"), "DOM-02").has(Trait.BEYOND_GOALS)).as("the goal is missed").isFalse();
     }

@@ -69,10 +69,11 @@ final class MirrorStorage implements Cure {
         SharedStorage mirrored = array.withLuns(luns);
         List<Element> changed = new ArrayList<>(second.elements());
         changed.addFirst(mirrored);
+        String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
         return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
                 Optional.of(array.id()), effort).needing(trouble.topology().find(array.place(), Machine.class).isPresent()
                         ? "Set up synchronous replication with automatic failover, for example with DRBD."
-                        : "Set up the mirror on the arrays.");
+                        : "Set up the mirror on the arrays" + witnessSite + ".");
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

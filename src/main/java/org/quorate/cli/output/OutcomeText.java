@@ -150,7 +150,7 @@ public final class OutcomeText {
         List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList();
         if (!unfenced.isEmpty()) {
             Caveats.warn(out, prefix + (unfenced.size() > NAMED ? Ranges.of(unfenced) : Names.listed(unfenced))
-                    + " cannot be fenced. Recovery is blocked until an administrator confirms the fencing.");
+                    + " cannot be fenced. Any recovery that needs this fencing waits until an administrator confirms it.");
         }
         Caveats.warn(out, prefix, outcome);
     }

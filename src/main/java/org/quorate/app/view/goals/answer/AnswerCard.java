@@ -57,7 +57,7 @@ final class AnswerCard extends VBox {
     private final Answers.Requests requests;
     private final Label title = Labels.wrapped("", "strong");
     private final VBox form = new VBox(6);
-    private final Label warning = Labels.wrapped("This value does not satisfy the condition.", "goal-problem");
+    private final Label warning = Labels.wrapped("With this value, the goal is missed. Apply it anyway if it is true.", "goal-problem");
     private final FlowPane creations = new FlowPane(10, 2);
     private final Button apply = Buttons.of("Apply", this::apply);
     private List<FactField> chosen = List.of();
@@ -95,7 +95,7 @@ final class AnswerCard extends VBox {
             getChildren().add(objectChoice());
         }
         FlowPane actions = new FlowPane(8, 4, apply, link("answer-inspector", "Open in inspector", this::openInspector));
-        getChildren().addAll(form, creations, warning, actions);
+        getChildren().addAll(form, creations, actions, warning);
         if (!all.getFirst().question().assumptions().isEmpty()) {
             getChildren().add(link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(assumptions())));
         }
