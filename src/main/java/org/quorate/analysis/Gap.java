@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What nobody says and every prediction has to take for something.
@@ -48,8 +49,13 @@ public record Gap(String option, String taken, String text) {
             gaps.add(new Gap("the version of corosync", "2, for which its options are written",
                     "The corosync version is unknown: assuming version 2, based on the options in corosync.conf"));
         }
-        facts.unseen().forEach(node -> gaps.add(new Gap("whether %s, which the CIB lacks, is up".formatted(node.name()), "up",
-                "%s is not listed in the CIB: assuming that it is up".formatted(node.name()))));
+        List<String> unseen = facts.unseen().stream().map(node -> node.name()).toList();
+        if (!unseen.isEmpty()) {
+            String are = Count.form(unseen.size(), "is", "are");
+            gaps.add(new Gap("whether %s, which the CIB lacks, %s up".formatted(Names.listed(unseen), are), "up",
+                    "%s %s not listed in the CIB: assuming that %s up".formatted(Names.listed(unseen), are,
+                            Count.form(unseen.size(), "it is", "they are"))));
+        }
         SbdFacts sbd = facts.sbd();
         if (sbd.disks().isUnknown()) {
             boolean byDisk = facts.fencing().devices().stream().anyMatch(device -> device.agent() == FenceAgent.SBD);

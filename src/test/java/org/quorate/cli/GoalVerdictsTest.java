@@ -53,7 +53,7 @@ class GoalVerdictsTest {
         assertThat(List.of(goal.path("verdict").asText(), goal.path("downtime").asText())).containsExactly("not-met", downtime);
         assertThat(Answer.to(simulate(file, goal)).lines("Goal:").getLast()).contains("not met");
         assertThat(Answer.to("sweep", file).out()).startsWith("1 of 1 service misses a goal.")
-                .contains("NOT MET", answer.only("GOAL-01").json().path("message").asText());
+                .contains("NOT MET").containsIgnoringWhitespaces(answer.only("GOAL-01").json().path("message").asText());
     }
 
     @ParameterizedTest
@@ -67,7 +67,8 @@ class GoalVerdictsTest {
 
     @Test
     void theSlowestFailoverCountsEveryRestingPlace() {
-        assertThat(Answer.to("sweep", GoalCases.file("idle-node")).out()).containsPattern("Slowest failover: about 128 s.*moved to n3")
+        assertThat(Answer.to("sweep", GoalCases.file("idle-node"), "--verbose").out())
+                .containsPattern("Slowest failover: about 128 s.*moved\\sto\\sn3")
                 .containsPattern("only after +move:\\S+@n3");
     }
 
@@ -79,7 +80,8 @@ class GoalVerdictsTest {
             assertThat(matrix).containsSubsequence("CRASH", "HOST", "SITE", "NODES");
             assertThat(matrix.lines()).allMatch(line -> line.length() <= width);
         }
-        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "12 of 77 single", "(guest1 to guest4)");
+        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "12 of 77 single",
+                "Not counted: 4 more failures");
         assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 231 s").doesNotContain("destroyed");
         assertThat(Answer.to("simulate", sample, "--fail", "guest1").out()).contains("guest1 is destroyed", "--do crash:guest1");
     }

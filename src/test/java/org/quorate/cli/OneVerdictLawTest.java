@@ -127,7 +127,7 @@ class OneVerdictLawTest {
 
     @Test
     void aSweepShowsTheFencingThatATimeoutCauses() throws IOException {
-        assertThat(Answer.typing(design("pair-slow-stop"), "sweep", "-").out()).contains("A crash gets fern1 fenced")
+        assertThat(Answer.typing(design("pair-slow-stop"), "sweep", "-", "--verbose").out()).contains("A crash gets fern1 fenced")
                 .containsPattern("Fencing +Fenced +Fenced");
     }
 
@@ -137,7 +137,8 @@ class OneVerdictLawTest {
 
         assertThat(List.of(Answer.typing(text, "check", "-"), Answer.typing(text, "sweep", "-"),
                 Answer.typing(text, "simulate", "-", "--fail", "host:fern1"), Answer.typing(text, "export", "-", "--format", "report")))
-                .allSatisfy(answer -> assertThat(answer.out()).containsPattern("typical times? \\(.*77 s\\), not to .*3\\d\\d s"));
+                .allSatisfy(answer -> assertThat(answer.out().replace('\n', ' '))
+                        .containsPattern("typical times? \\(.*77 s\\), not to .*3\\d\\d s"));
     }
 
     @Test

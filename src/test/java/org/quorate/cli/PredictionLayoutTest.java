@@ -52,63 +52,51 @@ class PredictionLayoutTest {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
                 1 of 6 services meets its goals only under conditions.
 
-                SERVICE          CRASH      HOST      NETWORK      POWER      STORAGE    RACK
-                db-3             48 s + ?   63 s + ?  Unreachable  No outage  Stops      231 s + ?
-                  failure        vm-guest3  node2     sw-1                    san-1      rack-b
-                  goal           met if…    met if…                                      met if…
-                web-1 and web-2  48 s       63 s      Unreachable  No outage  Stops      231 s
-                  failure        vm-guest1  node3     sw-1                    san-1      rack-a
-                  goal           met        met                                          met, 9 s to spare
-                mail-4           48 s       63 s      Unreachable  No outage  Stops      231 s
-                  failure        vm-guest4  node3     sw-1                    san-1      rack-a
-                  only after                                                             move:vm-guest4@node1
-                  goal           met        met                                          met, 9 s to spare
-                backup-1…2       35 s       Stops     Stops        No outage  No outage  Stops
-                  failure        backup-1   remote1   sw-1                               rack-a
-                  goal           met
-                Quorum           Kept       Kept      Kept         Kept       Kept       Kept
-                Fencing          VM stop    Level 1   Level 1      –          –          Level 3
+                Longest outage after each kind of failure:
+                SERVICE          CRASH    HOST     NETWORK      POWER  STORAGE
+                db-3             > 48 s   > 63 s   Unreachable  none   Stops
+                  goal           met if…  met if…
+                web-1…2, mail-4  48 s     63 s     Unreachable  none   Stops
+                backup-1…2       35 s     Stops    Stops        none   none
+                Quorum           Kept     Kept     Kept         Kept   Kept
 
-                SERVICE          SITE          NODES
-                db-3             Stops         63 s + ?
-                  failure        hall-1        node2
-                  goal                         met if…
-                web-1 and web-2  Stops         63 s
-                  failure        hall-1        node3
-                  goal                         met
-                mail-4           Stops         63 s
-                  failure        hall-1        node3
-                  goal                         met
-                backup-1…2       Stops         No outage
-                  failure        hall-1
-                  goal                         met
-                Quorum           Lost          Kept
-                Fencing          No node left  Level 1
+                SERVICE          RACK               SITE   NODES
+                db-3             > 231 s            Stops  > 63 s
+                  goal           met if…                   met if…
+                web-1…2, mail-4  231 s              Stops  63 s
+                  goal           met, 9 s to spare
+                backup-1…2       Stops              Stops  none
+                Quorum           Kept               Lost   Kept
 
                 Met if:  db-3 starts within 9 s.
                 Slowest failover: about 231 s (web-2, if rack-a fails).
-                Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b fails).
-                Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to 596 s).
+                Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b
+                fails).
+                Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to
+                596 s).
 
-                12 of 77 single failures leave services stopped or unavailable. 1 also causes loss of quorum.
+                12 of 77 single failures leave services stopped or unavailable. 1 also causes
+                loss of quorum.
                 18 single failures interrupt services during failover.
-                Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
-                            work. Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
-                            active".
+                Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2:
+                            assuming that both work. Otherwise, resources can run twice, and
+                            pacemaker-remoted can exit with "SBD not active".
 
                 FAILURE           QUORUM  RESOURCES DOWN
                 hall-1            LOST    all 4 VMs, all 6 services
-                sw-1              kept    backup-1, backup-2; all 4 VMs, web-1, web-2, db-3, mail-4 (running, but
-                                          unavailable)
+                sw-1              kept    backup-1, backup-2; all 4 VMs, web-1, web-2, db-3,
+                                          mail-4 (running, but unavailable)
                 san-1             kept    all 4 VMs, web-1, web-2, db-3, mail-4
-                host:node3/port1  kept    vm-guest1, vm-guest4, web-1, mail-4 (running, but unavailable)
+                host:node3/port1  kept    vm-guest1, vm-guest4, web-1, mail-4 (running, but
+                                          unavailable)
                 host:node1/port1  kept    vm-guest2, web-2 (running, but unavailable)
                 host:node2/port1  kept    vm-guest3, db-3 (running, but unavailable)
                 rack-a or host:remote1 or host:remote1/port1
                                   kept    backup-1
                 rack-b or host:remote2 or host:remote2/port1
                                   kept    backup-2
-                Not counted: a destroyed VM cannot restart (guest1 to guest4).
+                Not counted: 4 more failures in which a VM is destroyed for good (guest1 to
+                guest4).
 
                 Faults that last (not counted above, and not part of any goal):
                 CANNOT START AGAIN  OTHER SERVICES
@@ -122,24 +110,40 @@ class PredictionLayoutTest {
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
                 Fencing:  All 9 nodes can be fenced.
-                          Level 3 of remote1 and remote2 works only if the node is down or hangs, not just
-                          unreachable. It requires SBD and a watchdog on those nodes.
+                          Level 3 of remote1 and remote2 works only if the node is down or
+                          hangs, not just unreachable. It requires SBD and a watchdog on those
+                          nodes.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
-                Sizing:   3 of at most 32 corosync members.
-                          One member holds up to 2 connections, or 4 after node1 fails.
-                          68 probes at cluster start. Estimated CIB size: 77 kB with its status.
 
                 Room for 20 more guests of 8 GiB; 12 after the loss of any node.
                 Memory is the limit. Guests share CPUs. All 4 guests have a known size.
-                With placement-strategy=default, Pacemaker ignores utilization and can overcommit a host. Set it to
-                balanced and add utilization attributes.
+                With placement-strategy=default, Pacemaker ignores utilization and can
+                overcommit a host. Set it to balanced and add utilization attributes.
 
-                SITUATION         WORST CASE  MEMORY NEEDED  ROOM FOR
-                Normal operation  -           32 of 192 GiB  20 more guests
-                Loss of any node  node1       32 of 128 GiB  12 more guests
-                Loss of any rack  rack-a      32 of 128 GiB  12 more guests
-                Loss of any site  hall-1      32 of 0 GiB    4 guests cannot start (no quorum)
+                Use --verbose for the worst failures, fencing levels, sizes and probe counts.
                 """);
+    }
+
+    @Test
+    void sweepFitsEightyColumnsWithOneRowForEachKindOfService() {
+        String sweep = printed("sweep", "samples/three-node-remotes-guests.yaml");
+
+        assertThat(sweep.lines()).allMatch(line -> line.length() <= 80).noneMatch(line -> line.startsWith("s)"));
+        assertThat(sweep.lines().dropWhile(line -> !line.startsWith("SERVICE")).takeWhile(line -> !line.startsWith("Quorum")))
+                .map(line -> line.split("  ")[0]).containsExactly("SERVICE", "web-1…2, mail-4", "db-3", "backup-1…2");
+        assertThat(sweep).containsOnlyOnce("SERVICE ").contains("Stops*").doesNotContain("probes at", "MEMORY NEEDED");
+    }
+
+    @Test
+    void aVerboseSweepHasTheSizesAndExplainsItsTotal() {
+        assertThat(printed("sweep", SAMPLE, "--verbose")).contains("68 probes at", "MEMORY NEEDED", "\n  failure ", "\nFencing  ",
+                "Simulated 81 failures: 77 single failures and 4 destroyed VMs.");
+    }
+
+    @Test
+    void aWarningAppearsOnceForAllItsResources() {
+        assertThat(printed("simulate", REPORTS + "many-replicas.sh", "--fail", "alder")).containsOnlyOnce("is unprotected")
+                .contains("applies to disk2, disk3, disk4, disk5, disk6.");
     }
 
     @Test

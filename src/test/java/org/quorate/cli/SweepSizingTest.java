@@ -27,7 +27,7 @@ class SweepSizingTest {
 
         assertThat(sizing.get("votes").asInt()).isEqualTo(3);
         assertThat(sizing.findValues("holds").stream().mapToInt(JsonNode::size).sum()).isEqualTo(6);
-        assertThat(run("sweep", SAMPLE)).contains(probes);
+        assertThat(run("sweep", SAMPLE, "--verbose")).contains(probes);
         assertThat(run("export", SAMPLE, "--format", "report")).contains(probes);
     }
 

@@ -18,6 +18,7 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.text.Groups;
 
 /// What every prediction says of itself.
 ///
@@ -90,10 +91,22 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     }
 
     static void warn(TextOutput out, String prefix, Outcome outcome) {
-        for (List<Warning> similar : out.folded(outcome.warnings(), each -> List.of(each.getClass(), each.danger()))) {
+        List<List<Warning>> shared = Groups.of(outcome.warnings(), Caveats::withoutResource);
+        for (List<List<Warning>> similar : out.folded(shared, same -> List.of(same.getFirst().getClass(), same.getFirst().danger()))) {
             String others = similar.size() == 1 ? "" : " Use --verbose to list %d similar warnings.".formatted(similar.size() - 1);
-            warn(out, prefix + similar.getFirst().text() + others);
+            warn(out, prefix + similar.getFirst().getFirst().text() + otherResources(out, similar.getFirst()) + others);
         }
+    }
+
+    /// Returns a key that is equal for warnings that differ only in their resource.
+    private static Object withoutResource(Warning warning) {
+        return warning instanceof Warning.Replicas replicas ? List.of(replicas.risk(), replicas.nodes()) : warning;
+    }
+
+    private static String otherResources(TextOutput out, List<Warning> same) {
+        List<String> names = same.stream().skip(1).filter(Warning.Replicas.class::isInstance).map(Warning.Replicas.class::cast)
+                .map(Warning.Replicas::resource).toList();
+        return names.isEmpty() ? "" : " The same applies to %s.".formatted(out.names(names));
     }
 
     static void assume(TextOutput out, String sentences) {

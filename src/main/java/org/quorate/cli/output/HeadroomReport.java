@@ -16,6 +16,12 @@ record HeadroomReport(Headroom headroom) {
         out.line(Style.BOLD, String.join("", text.headline()) + ".");
         out.line(text.basis());
         text.warning().ifPresent(out::line);
+        if (out.isVerbose()) {
+            printTable(text, out);
+        }
+    }
+
+    private void printTable(HeadroomText text, TextOutput out) {
         out.paragraph();
         TextTable table = new TextTable(text.header().stream().map(title -> title.toUpperCase(Locale.ROOT)).toArray(String[]::new));
         headroom.rows().forEach(row -> table.row(text.cells(row).toArray(String[]::new)));

@@ -19,8 +19,6 @@ import org.quorate.text.Ranges;
 /// Prints the faults that last, for people and for programs.
 record LastingFaultsReport(LastingFaults faults) {
 
-    private static final int WIDTH = 80;
-
     /// More rows of one pattern become two, except with `--verbose`.
     private static final int MOST_ALIKE = 4;
     private static final int NAMED = 3;
@@ -29,11 +27,9 @@ record LastingFaultsReport(LastingFaults faults) {
         if (faults.stops().isEmpty()) {
             return;
         }
-        out.within(WIDTH, () -> {
-            out.line(Style.BOLD, "Faults that last (not counted above, and not part of any goal):");
-            printStarts(out);
-            faults.stops().forEach(stops -> out.line(line(stops, out.isVerbose())));
-        });
+        out.line(Style.BOLD, "Faults that last (not counted above, and not part of any goal):");
+        printStarts(out);
+        faults.stops().forEach(stops -> out.line(line(stops, out.isVerbose(), out.width())));
     }
 
     private void printStarts(TextOutput out) {
@@ -82,14 +78,14 @@ record LastingFaultsReport(LastingFaults faults) {
     }
 
     /// Counts the services if their names do not fit on the line.
-    private static String line(FailedStops stops, boolean isVerbose) {
+    private static String line(FailedStops stops, boolean isVerbose, int width) {
         String start = "A failed stop on a %s %s".formatted(stops.nodeKind().term(),
                 stops.responses().stream().map(StopResponse::text).collect(Collectors.joining(" or ")));
         if (stops.most() == 0) {
             return start + "; no other service stops.";
         }
         String named = "%s; %s.".formatted(start, effects(stops.others(), isVerbose));
-        if (isVerbose || named.length() <= WIDTH) {
+        if (isVerbose || named.length() <= width) {
             return named;
         }
         int down = Math.min(stops.most(), stops.others().stopped().size());

@@ -25,6 +25,8 @@ import org.quorate.simulate.whatif.event.EventWords;
 /// What a sweep has found, for people and for programs, after how quorum and fencing stand before anything fails.
 public final class SweepReport {
 
+    private static final int WIDTH = 80;
+
     private final Facts facts;
     private final WhatIf whatIf;
     private final EventWords words;
@@ -53,7 +55,8 @@ public final class SweepReport {
     }
 
     /// @param goals the matrix, which always begins with a fresh start
-    public void text(SweepResult result, GoalMatrix goals, Advisor advisor, TextOutput out) {
+    public void text(SweepResult result, GoalMatrix goals, Advisor advisor, TextOutput output) {
+        TextOutput out = output.narrowed(WIDTH);
         if (caveats.refusal().isEmpty()) {
             new GoalMatrixText(facts.withoutStatus(), goals, advisor, out).print();
             if (StartState.of(facts).isImported() && !goals.cells().isEmpty()) {

@@ -100,7 +100,9 @@ final class SweepText {
         out.field("Quorum:   ", quorum.summary());
         field("Fencing:  ", fencing.summary(out.isVerbose(), Fenceability.of(facts).exception()));
         field("Capacity: ", capacity());
-        field("Sizing:   ", sizing.lines());
+        if (out.isVerbose()) {
+            field("Sizing:   ", sizing.lines());
+        }
         field("Ping:     ", pinged.stream().filter(each -> !each.lost().isEmpty())
                 .map(each -> "If %s does not respond to %s, %s %s stopped.".formatted(each.address(), some(each.by()), some(each.lost()),
                         Count.form(each.lost().size(), "stays", "stay"))).toList());
@@ -108,8 +110,24 @@ final class SweepText {
         if (out.isVerbose()) {
             quorum.printTable(out);
             fencing.printTable(out);
-            caveats.printFooter(out, List.of("Simulated %s.".formatted(Count.of(result.tried(), "failure"))));
+            caveats.printFooter(out, List.of(tried()));
+        } else if (!singles.isEmpty()) {
+            out.paragraph();
+            out.line(Style.DIM, "Use --verbose for the worst failures, fencing levels, sizes and probe counts.");
         }
+    }
+
+    /// Explains why the total, which JSON has as `tried`, exceeds the number of single failures in the verdict.
+    private String tried() {
+        int combinations = result.tried() - singles.size() - destroyedVms.size();
+        List<String> parts = new ArrayList<>(List.of(Count.of(singles.size(), "single failure")));
+        if (!destroyedVms.isEmpty()) {
+            parts.add(Count.of(destroyedVms.size(), "destroyed VM"));
+        }
+        if (combinations > 0) {
+            parts.add(Count.of(combinations, "combination"));
+        }
+        return "Simulated %s%s.".formatted(Count.of(result.tried(), "failure"), parts.size() > 1 ? ": " + Names.listed(parts) : "");
     }
 
     static String some(List<String> names) {
@@ -170,9 +188,10 @@ final class SweepText {
     }
 
     private void printDestroyedVms() {
-        List<String> names = destroyedVms.stream().filter(failure -> !failure.isHarmless()).map(this::name).toList();
+        List<String> names = destroyedVms.stream().map(this::name).toList();
         if (!names.isEmpty()) {
-            out.line(Style.DIM, "Not counted: a destroyed VM cannot restart (%s).".formatted(Ranges.sorted(names)));
+            out.line(Style.DIM, "Not counted: %s in which a VM is destroyed for good (%s)."
+                    .formatted(Count.of(names.size(), "more failure"), Ranges.sorted(names)));
         }
     }
 

@@ -13,7 +13,7 @@ public final class TextOutput {
     private static final int LEAST_WIDTH = 24;
 
     private final PrintStream out;
-    private Display display;
+    private final Display display;
     private boolean hasText;
     private boolean needsBlankLine;
 
@@ -26,12 +26,9 @@ public final class TextOutput {
         return display.width();
     }
 
-    /// Prints some text in fewer columns.
-    void within(int width, Runnable printing) {
-        Display usual = display;
-        display = new Display(Math.min(width, usual.width()), usual.hasColour(), usual.isVerbose());
-        printing.run();
-        display = usual;
+    /// Returns an output to the same stream that uses at most this many columns.
+    TextOutput narrowed(int width) {
+        return new TextOutput(out, new Display(Math.min(width, display.width()), display.hasColour(), display.isVerbose()));
     }
 
     public boolean isVerbose() {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
@@ -130,15 +131,24 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
 
     /// Returns the first line of the cell: `41 s`, `12 s + ?`, `39 of 40`, `Stops`, `No outage`.
     public String value() {
+        return value(ServiceEffect.State.SERVES.label(), time -> time.seconds() + (time.isPartial() ? " s + ?" : " s"));
+    }
+
+    /// Returns the same for a narrow column of outages: `none`, `87 s`, or `> 87 s` if a part of the time is unknown.
+    public String briefValue() {
+        return value("none", Downtime::brief);
+    }
+
+    private String value(String noOutage, Function<Downtime, String> duration) {
         if (worst.isEmpty()) {
-            return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : ServiceEffect.State.SERVES.label();
+            return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : noOutage;
         }
         ServiceEffect effect = worst.get().effect();
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);
         if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.uninterrupted() < service.instances()))) {
             return (isTooFew ? effect.instances() : effect.uninterrupted()) + " of " + service.instances();
         }
-        return effect.downtime().map(time -> time.seconds() + (time.isPartial() ? " s + ?" : " s")).orElse(effect.state().label());
+        return effect.downtime().map(duration).orElse(effect.state() == ServiceEffect.State.SERVES ? noOutage : effect.state().label());
     }
 
     /// Returns the second line: the failure, `accepted`, or the missing data. It can be empty.

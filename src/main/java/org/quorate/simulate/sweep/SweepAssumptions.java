@@ -1,6 +1,9 @@
 package org.quorate.simulate.sweep;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -100,11 +103,18 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Stream<String> ofFencing(Facts facts) {
-        return facts.topology().fenceDevices()
-                .flatMap(device -> facts.agent(device).value(Verb.PINGS).stream()
-                        .map(targets -> ("%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. "
-                                + "The predictions assume an answer while a path exists.").formatted(device.name(),
-                                        Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
+        Map<List<String>, List<String>> devicesByTargets = new LinkedHashMap<>();
+        for (Primitive device : facts.topology().fenceDevices().toList()) {
+            facts.agent(device).value(Verb.PINGS).map(targets -> List.of(targets.strip().split("\\s*,\\s*")))
+                    .ifPresent(targets -> devicesByTargets.computeIfAbsent(targets, _ -> new ArrayList<>()).add(device.name()));
+        }
+        return devicesByTargets.entrySet().stream().map(each -> pingAssumption(each.getValue(), each.getKey()));
+    }
+
+    private static String pingAssumption(List<String> devices, List<String> targets) {
+        return Count.form(devices.size(), "%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. ",
+                "%s do not power off a node. Their fencing levels continue only if their ping of %s succeeds. ")
+                .formatted(Names.listed(devices, NAMED), Names.listed(targets)) + "The predictions assume an answer while a path exists.";
     }
 
     private static Stream<String> ofWatchdogs(Facts facts) {

@@ -29,7 +29,8 @@ public final class RecoveryCaveats {
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
         return Stream.of(ofDatabases(outcome), ofMigration(facts, outcome).stream(),
-                recovered(facts, outcome).stream().flatMap(each -> ofPlatform(facts, each).stream())).flatMap(gaps -> gaps);
+                ObjectGap.merged(recovered(facts, outcome).stream().flatMap(each -> ofPlatform(facts, each).stream())))
+                .flatMap(gaps -> gaps);
     }
 
     static Stream<ObjectGap> ofClouds(Facts facts, Outcome outcome) {
@@ -68,16 +69,20 @@ public final class RecoveryCaveats {
                 .flatMap(facts.resources()::primitives);
     }
 
-    private static Optional<Gap> ofPlatform(Facts facts, Primitive service) {
+    private static Optional<ObjectGap> ofPlatform(Facts facts, Primitive service) {
         FamilyParameters limited = FamilyParameters.of(facts.agent(service)).orElse(null);
         if (limited == null || facts.software().isOfFamily(limited.family()).isPresent()) {
             return Optional.empty();
         }
         String family = limited.family().toUpperCase(Locale.ROOT);
         return limited.names().stream().filter(name -> service.parameter(name).isPresent()).findFirst()
-                .map(name -> new Gap("whether the agent of %s reads %s".formatted(service.name(), name), "no",
-                        "The platform of the nodes is unknown: assuming that %s ignores %s, which works only on %s and its derivatives"
-                                .formatted(service.name(), name, family)));
+                .map(name -> new ObjectGap(List.of(name, family), service.name(), services -> ignoredParameter(services, name, family)));
+    }
+
+    private static Gap ignoredParameter(ObjectGap.Subjects services, String name, String family) {
+        return new Gap("whether the agent of %s reads %s".formatted(services.all(), name), "no",
+                "The platform of the nodes is unknown: assuming that %s %s %s, which works only on %s and its derivatives"
+                        .formatted(services.some(), services.form("ignores", "ignore"), name, family));
     }
 
     /// An agent that moves an address or a disk calls the same API as the fence devices.

@@ -29,7 +29,6 @@ import org.quorate.analysis.Route;
 import org.quorate.analysis.UncabledQnetd;
 import org.quorate.analysis.addresses.NodeInterfaces;
 import org.quorate.analysis.addresses.Presence;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
@@ -176,22 +175,25 @@ public final class PathCaveats {
                         Names.listed(users, NAMED), Count.form(users.size(), "fails", "fail")));
     }
 
-    /// Returns an assumption for each member that has lost a port, and lists none on the network of a Corosync link.
+    /// Returns one assumption for each network of a Corosync link, about the members that have lost a port and list none on it.
     public static Stream<Gap> ofLinks(Facts facts, ClusterCondition condition) {
         Outage outage = condition.outage(facts);
-        return facts.nodes().clusterNodes().stream().filter(node -> condition.up().contains(node.name())).flatMap(node -> {
-            List<Attachment> all = facts.endpoints().of(node).attachments();
-            boolean hasLostPort = all.stream().flatMap(each -> each.ports().stream()).anyMatch(port -> !outage.works(port));
-            return all.stream().filter(each -> hasLostPort && each.ports().isEmpty())
-                    .flatMap(each -> facts.topology().find(each.network()).stream())
-                    .map(network -> assumedPort(node, network));
-        });
+        Map<String, Set<String>> nodesByNetwork = new LinkedHashMap<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            List<Attachment> all = condition.up().contains(node.name()) ? facts.endpoints().of(node).attachments() : List.of();
+            if (all.stream().flatMap(each -> each.ports().stream()).anyMatch(port -> !outage.works(port))) {
+                all.stream().filter(each -> each.ports().isEmpty()).flatMap(each -> facts.topology().find(each.network()).stream())
+                        .forEach(network -> nodesByNetwork.computeIfAbsent(network.name(), _ -> new LinkedHashSet<>()).add(node.name()));
+            }
+        }
+        return nodesByNetwork.entrySet().stream().map(each -> assumedPorts(List.copyOf(each.getValue()), each.getKey()));
     }
 
-    private static Gap assumedPort(Node node, Element network) {
-        return new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
-                "%s lists no port on %s: assuming that it has one. Otherwise, its Corosync link there fails".formatted(node.name(),
-                        network.name()));
+    private static Gap assumedPorts(List<String> nodes, String network) {
+        return new Gap("whether %s %s a port on %s".formatted(Names.listed(nodes), Count.form(nodes.size(), "has", "have"), network), "yes",
+                Count.form(nodes.size(), "%s lists no port on %s: assuming that it has one. Otherwise, its Corosync link there fails",
+                        "%s list no port on %s: assuming that each has one. Otherwise, their Corosync link there fails")
+                        .formatted(Names.listed(nodes, NAMED), network));
     }
 
     /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.
@@ -225,12 +227,14 @@ public final class PathCaveats {
             isConnected.values().removeIf(works -> works);
             networks.addAll(isConnected.keySet());
         });
-        return facts.topology().all(Network.class).filter(each -> each.purpose() == Network.Purpose.SERVICE)
+        List<String> names = facts.topology().all(Network.class).filter(each -> each.purpose() == Network.Purpose.SERVICE)
                 .filter(each -> (networks.contains(each.id()) || !outage.works(each.id())) && !hasClients(facts, each))
-                .map(network -> new Gap("whether clients reach the services without " + network.name(),
-                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
-                        "Network %s has no known floating IP address: assuming that clients do not need the network"
-                                .formatted(network.name())));
+                .map(Network::name).toList();
+        return names.isEmpty() ? Stream.empty() : Stream.of(new Gap("whether clients reach the services without " + Names.listed(names),
+                "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
+                Count.form(names.size(), "Network %s has no known floating IP address: assuming that clients do not need the network",
+                        "Networks %s have no known floating IP address: assuming that clients do not need these networks")
+                        .formatted(Names.listed(names, NAMED))));
     }
 
     private static boolean hasClients(Facts facts, Network network) {
