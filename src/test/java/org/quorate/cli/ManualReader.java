@@ -2,9 +2,9 @@ package org.quorate.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,10 +79,15 @@ final class ManualReader {
         }
     }
 
-    /// Returns standard output and standard error, mixed as on a terminal.
+    /// Returns standard output and standard error, mixed as on a terminal. `echo WORD |` answers a question.
     private static String run(String command) throws IOException, InterruptedException {
         List<String> words =
                 new ArrayList<>(WORD.matcher(command).results().map(word -> word.group().replaceAll("^['\"]|['\"]$", "")).toList());
+        String input = "";
+        if (words.getFirst().equals("echo") && words.indexOf("|") == 2) {
+            input = words.get(1) + "\n";
+            words.subList(0, 3).clear();
+        }
         String program = words.removeFirst();
         if (FILE_TOOLS.contains(program)) {
             Process tool = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).start();
@@ -96,7 +101,7 @@ final class ManualReader {
         }
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream terminal = new PrintStream(output, true, UTF_8);
-        new Commands(new Streams(InputStream.nullInputStream(), terminal, terminal, false), new Progress(Optional.empty()))
+        new Commands(new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), terminal, terminal, false), new Progress(Optional.empty()))
                 .run(words.toArray(String[]::new));
         return output.toString(UTF_8);
     }

@@ -34,7 +34,7 @@ class HouseRulesTest {
     @BeforeAll
     static void takeItFromThePage() throws IOException {
         String page = Files.readString(Path.of("docs/custom-rules.md"));
-        int begin = page.indexOf("```yaml\n") + "```yaml\n".length();
+        int begin = page.indexOf('\n', page.indexOf("```yaml")) + 1;
         profile = Files.writeString(folder.resolve("team.yaml"), page.substring(begin, page.indexOf("```", begin)));
     }
 
