@@ -101,7 +101,8 @@ final class ManualReader {
         }
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream terminal = new PrintStream(output, true, UTF_8);
-        new Commands(new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), terminal, terminal, false), new Progress(Optional.empty()))
+        new Commands(new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), terminal, terminal, false),
+                new Progress(Optional.empty()))
                 .run(words.toArray(String[]::new));
         return output.toString(UTF_8);
     }
