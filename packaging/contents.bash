@@ -21,7 +21,8 @@ build_manual() {
     local doc=$work/doc part
     mkdir "$doc"
     cp -r --parents README.md CONTRIBUTING.md docs packaging/README.md samples/three-nodes-by-hand.yaml \
-        src/main/resources/{blueprints,rules,schema,fonts/LICENSE.txt,agents/runtime-values.txt,export/pcs/runner,org/quorate/importing/shell/commands.txt} "$doc/"
+        src/main/resources/{blueprints,rules,schema,fonts/LICENSE.txt,export/pcs/runner,org/quorate/importing/shell/commands.txt} \
+        src/main/resources/{agents/{catalogue,packages,repositories,runtime-values},distribution-defaults,distributions,option-history}.txt "$doc/"
     rm "$doc"/docs/screenshots/{take,configuration.yaml}
     # its reader has Quorate already
     sed -i.old -e '/^\*\*Install\*\*/r packaging/installed.md' -e '/^\*\*Install\*\*/,/^!\[/{/^!\[/!d;}' "$doc/README.md"
