@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.importing.ansible.VariableFile;
 
 /// Tells which files of a folder are of one cluster: a corosync.conf belongs to the CIB that knows most of its nodes.
 public final class Clusters {
@@ -61,7 +62,8 @@ public final class Clusters {
             case PCS_COMMANDS -> !one.contains(" cluster setup ") || !other.contains(" cluster setup ");
             case PCS_JSON -> true;
             case PCS -> !one.contains("Cluster Name:") && !other.contains("Cluster Name:");
-            case HA_CLUSTER -> !one.contains("ha_cluster_cluster_name") || !other.contains("ha_cluster_cluster_name");
+            case HA_CLUSTER -> VariableFile.isLabelled(one) || VariableFile.isLabelled(other) || !one.contains("ha_cluster_cluster_name")
+                    || !other.contains("ha_cluster_cluster_name");
             default -> false;
         };
     }

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import org.quorate.designfile.DesignText;
 import org.quorate.importing.ansible.HaClusterVariables;
 import org.quorate.importing.ansible.InventoryText;
+import org.quorate.importing.ansible.VariableFile;
 import org.quorate.importing.crmsh.CrmConfiguration;
 import org.quorate.importing.pcs.ClusterConfig;
 import org.quorate.importing.pcs.PcsConfig;
@@ -32,7 +33,7 @@ public enum Form {
     PCS_STATUS,
     /// variables of Ansible's role ha_cluster
     HA_CLUSTER,
-    /// an Ansible inventory, which adds hosts to a playbook
+    /// an Ansible inventory or one of its variable files, which adds hosts or variables to a playbook
     INVENTORY,
     /// `crm configure show`
     CRMSH,
@@ -50,6 +51,8 @@ public enum Form {
         }
         if (start == text.length()) {
             return EMPTY;
+        } else if (VariableFile.isLabelled(text)) {
+            return HaClusterVariables.is(text) ? HA_CLUSTER : INVENTORY;
         } else if (text.charAt(start) == '<') {
             return Domain.is(text) ? SURVEY : Sections.is(text) ? SECTIONS : CIB;
         } else if (DesignText.looksLikeDesign(text)) {

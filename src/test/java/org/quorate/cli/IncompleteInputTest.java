@@ -86,6 +86,25 @@ class IncompleteInputTest {
         assertThat(out.contains("rules skipped")).isEqualTo(!isHarmless);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            terraform apply                        # true
+            ./prepare.sh > /dev/null               # true
+            pcs resource delete $OLD               # true
+            pcs resource frobnicate web            # true
+            source settings.sh                     # false
+            ./prepare.sh > settings                # false
+            pcs host auth n1 addr=$ADDRESS n2      # false
+            pcs -f work.xml resource delete $OLD   # false
+            """)
+    void theSetupEndsTheEffectOfASkippedLineThatLeavesNothingBehind(String line, boolean runsRules) {
+        String before = Answer.typing("#!/bin/sh\n" + line + "\n" + COMMANDS, "check", "-", "--partly").out();
+        String after = Answer.typing("#!/bin/sh\n" + COMMANDS + line + "\n", "check", "-", "--partly").out();
+
+        assertThat(before.contains("rules skipped")).isEqualTo(!runsRules);
+        assertThat(after).contains("INCOMPLETE", "rules skipped");
+    }
+
     @Test
     void aFilteredListingGetsAWarning() {
         String session = "[root@n1 ~]# pcs config | grep Resource\nResources:\n Resource: a (class=ocf provider=heartbeat type=Dummy)\n";

@@ -22,11 +22,12 @@ final class ClusterHosts {
     private final Inventory inventory;
     private final List<YamlNode> plays;
     private final Map<String, Variable> hosts = new LinkedHashMap<>();
+    private final List<List<YamlNode>> scopesOfHosts = new ArrayList<>();
 
-    ClusterHosts(List<YamlNode> documents, Playbook playbook, Usage usage) {
+    ClusterHosts(List<YamlNode> documents, List<VariableFile> files, Playbook playbook, Usage usage) {
         this.playbook = playbook;
         this.usage = usage;
-        inventory = new Inventory(documents);
+        inventory = new Inventory(documents, files);
         List<YamlNode> withRole = playsWith(documents, ClusterHosts::namesRole);
         plays = withRole.isEmpty() ? playsWith(documents, Playbook::hasRoleVariables) : withRole;
         if (!inventory.hosts().isEmpty()) {
@@ -42,6 +43,21 @@ final class ClusterHosts {
     /// Returns each host with its variable `ha_cluster`.
     Map<String, Variable> settings() {
         return hosts;
+    }
+
+    /// Returns the mappings of variables that apply to each node, by precedence. Without an inventory, a play is taken to name groups.
+    List<List<YamlNode>> scopes() {
+        if (!inventory.hosts().isEmpty()) {
+            return scopesOfHosts;
+        }
+        List<YamlNode> scopes = new ArrayList<>();
+        List<String> groups = new ArrayList<>();
+        for (YamlNode play : plays) {
+            play.get("vars").ifPresent(scopes::add);
+            pattern(play).ifPresent(pattern -> groups.addAll(pattern.terms()));
+        }
+        inventory.inGroupFiles(groups.stream().distinct().sorted().toList().reversed()).forEach(scopes::add);
+        return List.of(scopes);
     }
 
     /// Without an inventory, a name in a play can be a host or a group. Names that are listed beside a known node are taken for hosts.
@@ -106,6 +122,7 @@ final class ClusterHosts {
         if (variable("ha_cluster_cluster_present", scopes).isTrue(true)) {
             inventory.entriesOf(host).forEach(entry -> entry.key().use());
             hosts.put(host, variable(SETTINGS, scopes));
+            scopesOfHosts.add(scopes);
         }
     }
 

@@ -1,8 +1,10 @@
 package org.quorate.importing.ansible;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.model.ClusterPart;
 
@@ -56,13 +58,26 @@ public final class HaClusterVariables {
             usage.rejectAll(malformed, text);
             return draft;
         }
-        Playbook playbook = new Playbook(documents.roots(), usage);
-        if (!is(text) && !playbook.hasVariables()) {
+        List<YamlNode> roots = new ArrayList<>(documents.roots());
+        List<VariableFile> files = VariableFile.takeFrom(roots);
+        List<List<YamlNode>> scopes = files.isEmpty() ? List.of() : scopesOfNodes(roots, files);
+        List<YamlNode> used = new ArrayList<>(roots);
+        boolean hasUnusedVariables = false;
+        for (VariableFile file : files) {
+            if (scopes.stream().anyMatch(ofNode -> ofNode.contains(file.variables()))) {
+                used.add(file.variables());
+            } else if (Playbook.hasRoleVariables(file.variables()) && !Playbook.removesCluster(file.variables())) {
+                hasUnusedVariables = true;
+                usage.warn(file.variables().line(), "This file is not imported, because its group or host has no known cluster node.");
+            }
+        }
+        Playbook playbook = new Playbook(used, scopes.isEmpty() ? List.of() : scopes.getFirst(), usage);
+        if ((!is(text) || hasUnusedVariables) && !playbook.hasVariables()) {
             usage.rejectAll(new UnreadableException(1, "The playbook has no ha_cluster variables. Add the file that defines them."), text);
             return draft;
         }
         usage.attempt(Set.of(), () -> draft.name(playbook.variable("cluster_name").text()));
-        Members members = new Members(playbook, new ClusterHosts(documents.roots(), playbook, usage), usage);
+        Members members = new Members(playbook, new ClusterHosts(roots, files, playbook, usage), usage);
         if (members.names().isEmpty()) {
             draft.lacks(ClusterPart.NODES);
         }
@@ -81,5 +96,12 @@ public final class HaClusterVariables {
         playbook.warnOfUnknownVariables();
         usage.finish(documents, text);
         return draft;
+    }
+
+    /// The nodes decide which files apply, so they are found first. The real reading reports the problems.
+    private static List<List<YamlNode>> scopesOfNodes(List<YamlNode> roots, List<VariableFile> files) {
+        Usage unreported = new Usage(new CibDraft());
+        List<YamlNode> all = Stream.concat(roots.stream(), files.stream().map(VariableFile::variables)).toList();
+        return new ClusterHosts(roots, files, new Playbook(all, unreported), unreported).scopes();
     }
 }

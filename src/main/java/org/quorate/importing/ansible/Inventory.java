@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.importing.ansible.VariableFile.Owner;
 
 /// Holds the groups and hosts of YAML inventories. A group or host can be defined in several places.
 final class Inventory {
@@ -22,9 +23,12 @@ final class Inventory {
     private final Map<String, Set<String>> hostsByGroup = new HashMap<>();
     private final Map<String, Set<String>> descendantsByGroup = new HashMap<>();
 
+    private final List<VariableFile> files;
+
     private record Group(Set<String> hosts, Set<String> children, List<YamlNode> variables) {}
 
-    Inventory(List<YamlNode> documents) {
+    Inventory(List<YamlNode> documents, List<VariableFile> files) {
+        this.files = files;
         Group all = group(ALL);
         documents.forEach(document -> document.entries().forEach((name, entry) -> {
             if (isGroup(entry.value())) {
@@ -87,23 +91,48 @@ final class Inventory {
 
     /// The hosts of each group that has such variables, or that lists a host with such variables.
     List<String> inGroupsWith(Predicate<YamlNode> variables) {
-        List<String> byGroup = groups.keySet().stream().filter(name -> group(name).variables().stream().anyMatch(variables))
+        List<String> byGroup = groups.keySet().stream()
+                .filter(name -> Stream.concat(inFiles(Owner.GROUP, name), group(name).variables().stream()).anyMatch(variables))
                 .flatMap(name -> hostsOf(name).stream()).toList();
         Predicate<String> hasOwn =
-                host -> !byGroup.contains(host) && entriesOf(host).stream().map(YamlNode.Entry::value).anyMatch(variables);
+                host -> !byGroup.contains(host) && ownVariables(host).anyMatch(variables);
         Stream<String> byHost = groups.values().stream().map(Group::hosts).filter(listed -> listed.stream().anyMatch(hasOwn))
                 .flatMap(Set::stream);
         return Stream.concat(byGroup.stream(), byHost).distinct().toList();
     }
 
     /// The mappings of variables that apply to a host, by precedence: its own, then child groups before their parents.
+    /// Any file in `group_vars` overrides the group variables in the inventory. Source: Ansible, "Understanding variable precedence"
     List<YamlNode> variablesOf(String host) {
         List<String> own = groups.keySet().stream().filter(name -> hostsOf(name).contains(host)).toList();
         Comparator<String> byDepth =
                 Comparator.comparingLong(name -> own.stream().filter(other -> descendants(other).contains(name)).count());
-        Stream<YamlNode> inherited = own.stream().sorted(byDepth.thenComparing(Comparator.naturalOrder()).reversed())
-                .flatMap(name -> group(name).variables().stream());
-        return Stream.concat(entriesOf(host).stream().map(YamlNode.Entry::value), inherited).toList();
+        List<String> sorted = own.stream().sorted(byDepth.thenComparing(Comparator.naturalOrder()).reversed()).toList();
+        return Stream.of(ownVariables(host), inGroupFiles(sorted), sorted.stream().flatMap(name -> group(name).variables().stream()))
+                .flatMap(each -> each).toList();
+    }
+
+    /// The variables in `group_vars` that apply to the members of some groups, by precedence.
+    ///
+    /// @param names the group that overrides the others comes first
+    Stream<YamlNode> inGroupFiles(List<String> names) {
+        List<YamlNode> found = new ArrayList<>();
+        for (boolean isBesidePlaybook : List.of(true, false)) {
+            for (String name : names) {
+                files.stream()
+                        .filter(file -> !name.equals(ALL) && file.isOf(Owner.GROUP, name) && file.isBesidePlaybook() == isBesidePlaybook)
+                        .forEach(file -> found.add(file.variables()));
+            }
+        }
+        return Stream.concat(found.stream(), inFiles(Owner.GROUP, ALL));
+    }
+
+    private Stream<YamlNode> ownVariables(String host) {
+        return Stream.concat(inFiles(Owner.HOST, host), entriesOf(host).stream().map(YamlNode.Entry::value));
+    }
+
+    private Stream<YamlNode> inFiles(Owner owner, String name) {
+        return files.stream().filter(file -> file.isOf(owner, name)).map(VariableFile::variables);
     }
 
     private Set<String> hostsOf(String name) {

@@ -42,7 +42,7 @@ public final class InventoryText {
     private static boolean hasOnlyGroups(String text) {
         try {
             List<YamlNode> roots = YamlDocuments.parse(text).roots();
-            return !new Inventory(roots).hosts().isEmpty() && roots.stream().flatMap(root -> root.entries().values().stream())
+            return !new Inventory(roots, List.of()).hosts().isEmpty() && roots.stream().flatMap(root -> root.entries().values().stream())
                     .allMatch(entry -> Inventory.isGroup(entry.value()) || entry.value().isNull());
         } catch (UnreadableException notYaml) {
             return false;

@@ -25,6 +25,7 @@ final class Playbook {
             Pattern.compile("(?m)(?:^|[\\s/])(?:pcs|crm|cibadmin|crm_attribute|crm_resource) +[-a-z]");
 
     private final Usage usage;
+    private final List<YamlNode> precedence;
     private final Map<String, Definition> roleVariables = new LinkedHashMap<>();
     private final Map<String, List<YamlNode.Entry>> definitions = new HashMap<>();
     private final Set<String> facts = new HashSet<>();
@@ -35,7 +36,13 @@ final class Playbook {
     }
 
     Playbook(List<YamlNode> documents, Usage usage) {
+        this(documents, List.of(), usage);
+    }
+
+    /// @param precedence the mappings of variables that apply to the first node, on which the role builds the cluster; the strongest first
+    Playbook(List<YamlNode> documents, List<YamlNode> precedence, Usage usage) {
         this.usage = usage;
+        this.precedence = precedence;
         for (YamlNode document : documents) {
             define(document);
             collect(document, "", List.of(), document.kind() == YamlNode.Kind.SEQUENCE);
@@ -47,7 +54,13 @@ final class Playbook {
         Optional<Definition> definition = Optional.ofNullable(roleVariables.get(name));
         definition.ifPresent(found -> found.entry().key().use());
         return variable(PREFIX + name, definition.map(found -> found.entry().value()),
-                definition.map(Definition::scopes).orElse(List.of()));
+                definition.map(this::scopes).orElse(List.of()));
+    }
+
+    /// A template has the values that its variables have for the node, wherever the template is written.
+    private List<YamlNode> scopes(Definition definition) {
+        return (definition.inPlay() ? Stream.concat(definition.scopes().stream(), precedence.stream())
+                : Stream.concat(precedence.stream(), definition.scopes().stream())).toList();
     }
 
     boolean hasVariables() {
@@ -87,7 +100,7 @@ final class Playbook {
 
     /// @param key under which the node is written
     private void collect(YamlNode node, String key, List<YamlNode> outer, boolean inPlay) {
-        if (removesCluster(node)) {
+        if (removesCluster(node) && !precedence.contains(node)) {
             node.entries().values().stream().filter(entry -> entry.key().text().matches(PREFIX + "(?:cluster_name|resource_\\w+)"))
                     .forEach(entry -> usage.warn(entry.key().line(),
                             "%s is not imported, because ha_cluster_cluster_present is false.".formatted(entry.key().text())));
@@ -116,17 +129,23 @@ final class Playbook {
         }
     }
 
-    /// The variables of a play override those of an inventory. Otherwise the later definition is used.
+    /// The variables of a play override those of an inventory, and these follow the precedence. Otherwise the later one is used.
     private void addRoleVariable(String name, Definition later) {
         Definition earlier = roleVariables.putIfAbsent(name, later);
         if (earlier != null) {
-            boolean keepsEarlier = earlier.inPlay() && !later.inPlay();
+            boolean keepsEarlier = rank(earlier) > rank(later);
+            boolean isOverride = rank(earlier) != rank(later) && Math.min(rank(earlier), rank(later)) > 0;
             roleVariables.put(name, keepsEarlier ? earlier : later);
-            if (!HOST_VARIABLE.matcher(name).matches() && !earlier.entry().value().equals(later.entry().value())) {
+            if (!isOverride && !HOST_VARIABLE.matcher(name).matches() && !earlier.entry().value().equals(later.entry().value())) {
                 usage.warn((keepsEarlier ? later : earlier).entry().key().line(),
                         "%s%s is defined more than once. This definition is not imported.".formatted(PREFIX, name));
             }
         }
+    }
+
+    /// The higher rank overrides the lower. It is 0 if the definition is not known to apply to the first node.
+    private int rank(Definition definition) {
+        return definition.inPlay() ? precedence.size() + 1 : precedence.reversed().indexOf(definition.scopes().getFirst()) + 1;
     }
 
     static boolean hasPlay(List<YamlNode> documents) {

@@ -5,10 +5,13 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.agents.SecretParameters;
 import org.quorate.finding.FileProblem;
@@ -29,6 +32,8 @@ public final class LineLedger {
     private final BitSet applied = new BitSet();
     private final BitSet rejected = new BitSet();
     private final BitSet rejectedWithoutEffect = new BitSet();
+    /// Rejected lines that can change only the cluster itself, with the parts that they affect.
+    private final NavigableMap<Integer, Set<ClusterPart>> untilSetup = new TreeMap<>();
     private final Map<SkipReason, BitSet> skipped = new EnumMap<>(SkipReason.class);
     private final List<FileProblem> errors = new ArrayList<>();
     private final Set<ClusterPart> affected = EnumSet.noneOf(ClusterPart.class);
@@ -64,6 +69,19 @@ public final class LineLedger {
         }
     }
 
+    /// Rejects lines that an [#error] covers, and that set no variable and write no file. A later [#setsUpCluster] ends their effect.
+    public void omitUntilSetup(int first, int last, Set<ClusterPart> parts) {
+        rejectedWithoutEffect.set(first, last + 1);
+        for (int line = first; line <= last; line++) {
+            untilSetup.computeIfAbsent(line, _ -> EnumSet.noneOf(ClusterPart.class)).addAll(parts);
+        }
+    }
+
+    /// Records that a line creates the cluster from nothing, whatever the earlier lines did to a cluster.
+    public void setsUpCluster(int line) {
+        untilSetup.headMap(line).clear();
+    }
+
     /// Rejects lines that the previous error also covers, such as the body of a loop.
     public void rejectedWithPrevious(int first, int last) {
         rejected.set(first, last + 1);
@@ -94,7 +112,9 @@ public final class LineLedger {
 
     /// The parts that the rejected lines might have changed.
     public Set<ClusterPart> affected() {
-        return Set.copyOf(affected);
+        Set<ClusterPart> all = new HashSet<>(affected);
+        untilSetup.values().forEach(all::addAll);
+        return Set.copyOf(all);
     }
 
     /// An error without a line counts as one line.
@@ -102,12 +122,15 @@ public final class LineLedger {
         BitSet all = new BitSet();
         all.or(rejected);
         all.or(rejectedWithoutEffect);
-        return new OmittedLines(all.cardinality(), !rejected.isEmpty());
+        return new OmittedLines(all.cardinality(), !rejected.isEmpty() || !untilSetup.isEmpty());
     }
 
     /// The text of the rejected lines.
     public String rejectedText(List<String> lines) {
-        return rejected.stream().filter(line -> line > 0 && line <= lines.size()).mapToObj(line -> lines.get(line - 1))
+        BitSet all = new BitSet();
+        all.or(rejected);
+        untilSetup.keySet().forEach(all::set);
+        return all.stream().filter(line -> line > 0 && line <= lines.size()).mapToObj(line -> lines.get(line - 1))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -96,6 +96,9 @@ public final class PcsCommands {
             if (reason == null) {
                 draft.lines().applied(command.firstLine(), command.lastLine());
                 applied.add(command);
+                if (command.setsUpCluster()) {
+                    draft.lines().setsUpCluster(command.firstLine());
+                }
             } else {
                 reject(draft, command, reason, run.pcs().affectedBy(arguments(command)));
             }
@@ -112,9 +115,14 @@ public final class PcsCommands {
         }
         String start =
                 words.stream().takeWhile(word -> word.matches("(?!-p)[\\w.:-]+")).limit(QUOTED_WORDS).collect(Collectors.joining(" "));
-        draft.lines().rejected(command.firstLine(), command.lastLine(),
-                "Cannot apply '%s': %s. Correct the command, or import the cluster's CIB and corosync.conf.".formatted(start, reason),
-                affected);
+        String message =
+                "Cannot apply '%s': %s. Correct the command, or import the cluster's CIB and corosync.conf.".formatted(start, reason);
+        if (command.outlastsSetup()) {
+            draft.lines().rejected(command.firstLine(), command.lastLine(), message, affected);
+        } else {
+            draft.lines().error(command.firstLine(), message);
+            draft.lines().omitUntilSetup(command.firstLine(), command.lastLine(), affected);
+        }
     }
 
     private static List<String> arguments(ShellCommand command) {

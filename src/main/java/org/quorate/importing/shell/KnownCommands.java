@@ -9,7 +9,8 @@ import org.quorate.text.DataFile;
 
 /// The lists of commands in the resource `commands.txt`.
 public enum KnownCommands {
-    HARMLESS, WRITES_FILES, EDITOR, TEST, PRINTS, CREATES, CHANGES_COROSYNC, OPENS_CRM, CRM_STATEMENT, CHANGES_THE_CLUSTER, UNSUPPORTED,
+    HARMLESS, WRITES_FILES, CHANGES_SHELL, EDITOR, TEST, PRINTS, CREATES, CHANGES_COROSYNC, OPENS_CRM, CRM_STATEMENT, CHANGES_THE_CLUSTER,
+    UNSUPPORTED,
     SUSPECT_WORD;
 
     /// The options of pcs and crm that take the next word as their value.
@@ -27,7 +28,7 @@ public enum KnownCommands {
     /// Whether any list has a command of this program.
     public static boolean isProgram(String name) {
         String program = program(name);
-        return Arrays.stream(values()).filter(list -> list != CRM_STATEMENT && list != SUSPECT_WORD)
+        return Arrays.stream(values()).filter(list -> list != CRM_STATEMENT && list != SUSPECT_WORD && list != CHANGES_SHELL)
                 .anyMatch(list -> list.patterns.stream().anyMatch(pattern -> pattern.getFirst().contains(program)));
     }
 

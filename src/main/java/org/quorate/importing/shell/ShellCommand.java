@@ -1,5 +1,6 @@
 package org.quorate.importing.shell;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,5 +16,15 @@ public record ShellCommand(int firstLine, int lastLine, List<String> words, Opti
 
     public ShellCommand {
         words = List.copyOf(words);
+    }
+
+    /// Whether the command leaves something that a later `pcs cluster setup` does not undo, such as a file.
+    public boolean outlastsSetup() {
+        return SideEffects.outlastsSetup(words);
+    }
+
+    public boolean setsUpCluster() {
+        return words.getFirst().equals("pcs") && Collections.indexOfSubList(words, List.of("cluster", "setup")) > 0
+                && words.stream().noneMatch(word -> word.equals("-f") || word.startsWith("--corosync_conf"));
     }
 }

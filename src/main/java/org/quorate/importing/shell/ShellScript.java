@@ -278,14 +278,22 @@ public final class ShellScript {
     }
 
     private void reject(SimpleCommand command, String message) {
-        ledger.rejected(command.firstLine(), command.hereDocument().map(HereDocument::lastLine).orElse(command.lastLine()), message,
-                LineLedger.ALL_PARTS);
+        ledger.error(command.firstLine(), message);
+        omit(command, true);
     }
 
     private void omit(SimpleCommand command) {
+        omit(command, SideEffects.mayChangeCluster(command));
+    }
+
+    private void omit(SimpleCommand command, boolean mayChangeCluster) {
+        int last = command.hereDocument().map(HereDocument::lastLine).orElse(command.lastLine());
         boolean namesKnownFile = Stream.concat(command.words().stream(), command.outputs().stream())
                 .anyMatch(word -> files.containsKey(fileName(word.outline())));
-        ledger.omit(command.firstLine(), command.hereDocument().map(HereDocument::lastLine).orElse(command.lastLine()),
-                namesKnownFile || SideEffects.mayChangeCluster(command));
+        if (mayChangeCluster && !namesKnownFile && !SideEffects.outlastsSetup(command)) {
+            ledger.omitUntilSetup(command.firstLine(), last, LineLedger.ALL_PARTS);
+        } else {
+            ledger.omit(command.firstLine(), last, namesKnownFile || mayChangeCluster);
+        }
     }
 }

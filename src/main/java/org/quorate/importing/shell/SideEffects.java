@@ -13,6 +13,8 @@ final class SideEffects {
 
     private static final Pattern COROSYNC_CONF = Pattern.compile("(?:.*[/:])?corosync\\.conf");
     private static final Pattern SBD_SETTINGS = Pattern.compile(".*/(?:sysconfig|default)/sbd");
+    private static final Pattern LASTING_WORD =
+            Pattern.compile("\\bpcs\\b.* (?:-f|cib\\b|auth\\b)|\\bsbd\\b|corosync[._]conf|\\bcluster setup\\b|>|\\btee\\b|\\bsed\\b");
     private static final int MAX_NESTING = 8;
 
     private SideEffects() {
@@ -57,6 +59,23 @@ final class SideEffects {
         return Stream.concat(command.words().stream(), command.outputs().stream())
                 .flatMap(word -> Stream.of(word.outline().split("[^a-zA-Z]+")))
                 .anyMatch(token -> KnownCommands.SUSPECT_WORD.has(List.of(token.toLowerCase(Locale.ROOT))));
+    }
+
+    /// Whether a command sets a variable or writes a file, as far as its text shows. `pcs cluster setup` does not undo that.
+    static boolean outlastsSetup(SimpleCommand command) {
+        List<String> words = command.outline();
+        if (words.isEmpty() || command.hereDocument().isPresent() || KnownCommands.WRITES_FILES.has(words)
+                || KnownCommands.EDITOR.has(words) || KnownCommands.CHANGES_SHELL.has(words)) {
+            return true;
+        }
+        return command.outputs().stream().anyMatch(file -> !file.outline().equals("/dev/null"))
+                || outlastsSetup(command.words().stream().map(ShellWord::outline).toList());
+    }
+
+    /// Whether the words of a command name something that `pcs cluster setup` or a later command reads: a copy of the CIB, the SBD
+    /// settings, corosync.conf or the addresses of `pcs host auth`. A redirection can also be inside a word, as for `ssh`.
+    static boolean outlastsSetup(List<String> words) {
+        return LASTING_WORD.matcher(String.join(" ", words)).find();
     }
 
     /// A program that copies changes only its last argument.

@@ -124,7 +124,7 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     static Source text(String name, InputStream in) throws IOException, UnusableFileException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
-            throw unusable(name, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
+            throw tooLarge(name);
         }
         TextEncoding.Decoded decoded = DesignFile.decode(name, bytes);
         Source copied = PastedTextExtractor.of(new NamedText(name, decoded.text()));
@@ -163,6 +163,9 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
                 told.add(new FileProblem(Severity.WARNING, 0, 0, "This file cannot be read and was skipped.", FileNames.of(path)));
             }
         }
+        Source ansible = AnsibleFolder.read(folder, sources.stream().flatMap(source -> source.files().stream()).toList());
+        ansible.files().forEach(file -> sources.add(new Source(List.of(file), List.of())));
+        told.addAll(ansible.told());
         Source all = together(sources);
         List<NamedText> texts = new ArrayList<>(all.files());
         told.addAll(all.told());
@@ -185,6 +188,10 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.anyMatch(Files::isDirectory);
         }
+    }
+
+    static UnusableFileException tooLarge(String name) {
+        return unusable(name, "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
     }
 
     static UnusableFileException damaged(String name, IOException cause) {

@@ -1,0 +1,155 @@
+package org.quorate.importing.source;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.designfile.DesignFile;
+import org.quorate.finding.FileProblem;
+import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Form;
+import org.quorate.importing.NamedText;
+import org.quorate.importing.ansible.HaClusterVariables;
+import org.quorate.importing.ansible.InventoryText;
+import org.quorate.importing.ansible.VariableFile;
+import org.quorate.importing.ansible.VariableFile.Owner;
+import org.quorate.platform.FileNames;
+
+/// Reads the files that Ansible finds by itself beside a playbook and its inventory: `group_vars` and `host_vars`.
+///
+/// Source: Ansible, "Organizing host and group variables"; `DataLoader.find_vars_files`
+final class AnsibleFolder {
+
+    /// Ansible reads only the first of these that exists for a name.
+    private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
+    private static final List<String> INVENTORY_FOLDERS = List.of("inventory", "inventories");
+    /// Links can form a loop.
+    private static final int DEEPEST = 8;
+
+    private final List<NamedText> files = new ArrayList<>();
+    private final List<FileProblem> told = new ArrayList<>();
+
+    private AnsibleFolder() {
+    }
+
+    /// Returns the files to add to those in a folder itself. There are none unless the folder uses the role.
+    static Source read(Path folder, List<NamedText> own) throws IOException, UnusableFileException {
+        if (own.stream().noneMatch(file -> Form.of(file.text()) == Form.HA_CLUSTER || Form.of(file.text()) == Form.INVENTORY)) {
+            return new Source(List.of(), List.of());
+        }
+        AnsibleFolder found = new AnsibleFolder();
+        if (own.stream().noneMatch(file -> InventoryText.is(file.text()))) {
+            found.readInventoryFolder(folder);
+        }
+        found.readVariables(folder, true);
+        boolean usesRole = Stream.concat(own.stream(), found.files.stream()).anyMatch(file -> file.text().contains("ha_cluster"));
+        return usesRole ? new Source(found.files, found.told) : new Source(List.of(), List.of());
+    }
+
+    /// Several inventories are usually several clusters, of which the user has to choose one.
+    private void readInventoryFolder(Path folder) throws IOException, UnusableFileException {
+        Map<Path, List<NamedText>> inventories = new LinkedHashMap<>();
+        for (String name : INVENTORY_FOLDERS) {
+            List<Path> candidates = new ArrayList<>(List.of(folder.resolve(name)));
+            entries(folder.resolve(name)).stream().filter(path -> !nameOf(path).endsWith("_vars")).forEach(candidates::add);
+            for (Path candidate : candidates) {
+                for (Path path : entries(candidate)) {
+                    inventoryIn(path).ifPresent(file -> inventories.computeIfAbsent(candidate, _ -> new ArrayList<>()).add(file));
+                }
+            }
+        }
+        for (Map.Entry<Path, List<NamedText>> inventory : inventories.entrySet()) {
+            if (inventories.size() == 1) {
+                files.addAll(inventory.getValue());
+                readVariables(inventory.getKey(), false);
+            } else {
+                warn(inventory.getKey(), "This inventory is not read, because there are several. "
+                        + "Import a copy of the folder that has only the inventory of one cluster.");
+            }
+        }
+    }
+
+    private static Optional<NamedText> inventoryIn(Path path) throws IOException {
+        try {
+            return Files.isRegularFile(path) ? Optional.of(new NamedText(FileNames.of(path), text(path)))
+                    .filter(file -> InventoryText.is(file.text()) || HaClusterVariables.isDocument(file.text())) : Optional.empty();
+        } catch (UnusableFileException notText) {
+            return Optional.empty();
+        }
+    }
+
+    private void readVariables(Path folder, boolean isBesidePlaybook) throws IOException, UnusableFileException {
+        for (Owner owner : Owner.values()) {
+            Path parent = folder.resolve(owner == Owner.GROUP ? "group_vars" : "host_vars");
+            for (Path path : entries(parent)) {
+                String name = nameOf(path).replaceFirst("\\.(?:ya?ml|json)$", "");
+                Path first = EXTENSIONS.stream().map(extension -> path.resolveSibling(name + extension)).filter(Files::exists).findFirst()
+                        .orElse(path);
+                if (!first.equals(path)) {
+                    warn(path, "This file is not imported, because Ansible reads %s instead.".formatted(nameOf(first)));
+                    continue;
+                }
+                for (Path file : filesIn(path, 0)) {
+                    add(file, owner, name, isBesidePlaybook);
+                }
+            }
+        }
+    }
+
+    private void add(Path file, Owner owner, String name, boolean isBesidePlaybook) throws IOException, UnusableFileException {
+        String text = text(file);
+        if (VariableFile.isEncrypted(text)) {
+            warn(file, "This file is not read, because Ansible Vault has encrypted it. "
+                    + "An attribute that uses one of its variables becomes a named secret.");
+        } else if (!text.lines().allMatch(line -> line.matches("\\s*(?:---\\s*|\\.\\.\\.\\s*)?(?:#.*)?"))) {
+            files.add(new NamedText(FileNames.of(file), VariableFile.labelled(text, owner, name, isBesidePlaybook, files.size())));
+        }
+    }
+
+    /// Returns a file, or the files of a folder in the order in which Ansible applies them.
+    private static List<Path> filesIn(Path path, int depth) throws IOException {
+        if (Files.isRegularFile(path)) {
+            return List.of(path);
+        }
+        List<Path> found = new ArrayList<>();
+        for (Path entry : depth < DEEPEST ? entries(path) : List.<Path>of()) {
+            if (nameOf(entry).matches(Files.isDirectory(entry) ? "[^.]+" : "[^.]+|.*\\.(?:ya?ml|json)")) {
+                found.addAll(filesIn(entry, depth + 1));
+            }
+        }
+        return found;
+    }
+
+    /// Omits hidden files and backups, as Ansible does.
+    private static List<Path> entries(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(path -> !nameOf(path).startsWith(".") && !nameOf(path).endsWith("~"))
+                    .sorted(Comparator.comparing(AnsibleFolder::nameOf)).toList();
+        }
+    }
+
+    private static String nameOf(Path path) {
+        return FileNames.of(path.getFileName());
+    }
+
+    private static String text(Path file) throws IOException, UnusableFileException {
+        if (Files.size(file) > Source.MAX_BYTES) {
+            throw Source.tooLarge(FileNames.of(file));
+        }
+        return DesignFile.decode(FileNames.of(file), Files.readAllBytes(file)).text();
+    }
+
+    private void warn(Path path, String message) {
+        told.add(new FileProblem(Severity.WARNING, 0, 0, message, FileNames.of(path)));
+    }
+}
