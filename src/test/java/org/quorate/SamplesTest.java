@@ -14,10 +14,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.blueprint.Distributions;
-import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignSchema;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -111,7 +111,7 @@ class SamplesTest {
     @Test
     void nothingElseLiesAmongThem() throws IOException {
         try (var files = Files.list(Path.of("samples"))) {
-            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !name.equals("review-me") && !HANDWRITTEN.contains(name)))
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !List.of("review-me", "hosts.csv").contains(name) && !HANDWRITTEN.contains(name)))
                     .containsExactlyInAnyOrderElementsOf(Templates.all().stream().map(template -> template.name() + ".yaml").toList());
         }
     }

@@ -11,7 +11,7 @@ import org.quorate.model.Numbers;
 public final class Addresses {
 
     private static final Pattern WITH_PREFIX = Pattern.compile("/\\d+$");
-    private static final Pattern DIGITS = Pattern.compile("[0-9.]+");
+    private static final Pattern DIGITS = Pattern.compile("[0-9.-]+");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
     private Addresses() {
@@ -40,7 +40,7 @@ public final class Addresses {
         return Subnet.parse(subnet.strip()).flatMap(network -> parsed(address).map(network::contains));
     }
 
-    /// Whether a text is an address or can be the name of a host: `10.0.0.991` is neither.
+    /// Whether a text is an address or can be the name of a host: `10.0.0.991` and `10.0.0.11-13` are neither.
     public static boolean isPossible(String text) {
         return isHost(WITH_PREFIX.matcher(text.strip()).replaceFirst(""));
     }

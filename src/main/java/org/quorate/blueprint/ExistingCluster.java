@@ -72,7 +72,9 @@ public record ExistingCluster(Design design, Facts facts) {
     void requireNodes(Combination combination, Map<String, String> values) {
         List<String> all = facts.nodes().all().stream().map(Node::name).toList();
         for (Parameter list : nodeLists(combination)) {
-            List<String> names = list.expanded(values.getOrDefault(list.name(), ""));
+            String text = values.getOrDefault(list.name(), "");
+            List<String> names = list.expanded(text);
+            list.require(names.equals(NameRanges.list(text, all::contains)), text, "nodes whose own names do not look like ranges");
             names.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(name -> {
                 throw new BlueprintException(list.name(), "Node %s does not exist in the design. Enter existing nodes for %s (%s).%s"
                         .formatted(name, list.label(), list.name(), Similar.hint(name, all)));

@@ -54,6 +54,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.HostTable;
 import org.quorate.spreadsheet.XlsxWriter;
+import org.quorate.text.NameRanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,7 +106,8 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--section", paramLabel = "NAME", description = "Export only this section.")
     private @Nullable String section;
 
-    @Option(names = "--select", paramLabel = "NAME", arity = "1..*", split = ",", description = "Export only these objects, by name or ID.")
+    @Option(names = "--select", paramLabel = "NAME", arity = "1..*", split = NameRanges.COMMA, splitSynopsisLabel = ",",
+            description = "Export only these objects, by name or ID.")
     private List<String> select = List.of();
 
     @Option(names = "--with-needs", description = "With --select: include the constraints, resources, templates and tags that the objects depend on.")
@@ -348,7 +350,7 @@ final class ExportCommand implements Callable<Integer> {
         }
         SelectedObjects objects = new SelectedObjects(design.topology());
         List<ElementId> ids = new ArrayList<>();
-        for (String name : select) {
+        for (String name : ListedNames.expand("--select", select, objects::exists)) {
             ids.addAll(WITHOUT_HARDWARE.contains(format) ? objects.inCluster(name) : List.of(objects.any(name)));
         }
         return withNeeds ? Needs.of(design.topology(), ids) : ids;

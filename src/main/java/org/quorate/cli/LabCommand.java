@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cli.output.Streams;
+import org.quorate.text.NameRanges;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +38,8 @@ final class LabCommand implements Callable<Integer> {
     @Command(name = "do", description = "Apply events at the same time, follow the cluster, and compare it with the prediction.",
             mixinStandardHelpOptions = true)
     int perform(@Mixin LabSocket socket,
-            @Parameters(paramLabel = "EVENT", arity = "1..*", split = ",", description = "An event of simulate.") List<String> events)
+            @Parameters(paramLabel = "EVENT", arity = "1..*", split = NameRanges.COMMA, splitSynopsisLabel = ",",
+                    description = "An event of simulate.") List<String> events)
             throws IOException, Refusal {
         return socket.ask(Stream.concat(Stream.of("do"), events.stream()).toList(), streams.out()::println, streams.err());
     }

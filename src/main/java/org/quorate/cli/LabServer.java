@@ -132,7 +132,7 @@ final class LabServer {
     /// Steps run in turn, each on a stable cluster, as in a prediction.
     private synchronized void perform(List<String> words, LabText text) throws IOException, Refusal {
         Lab lab = started.join().lab();
-        List<Event> events = LabDesign.events(plan, List.of(words)).getFirst();
+        List<Event> events = LabDesign.events(plan, ListedNames.events(plan.facts(), List.of(words))).getFirst();
         lab.apply(events);
         text.comparison("After " + String.join(", ", words), started.join().comparison().next(events, lab.awaitStable(text.following())));
     }

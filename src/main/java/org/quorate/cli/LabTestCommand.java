@@ -18,6 +18,7 @@ import org.quorate.model.Numbers;
 import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
+import org.quorate.text.NameRanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,7 +50,7 @@ final class LabTestCommand implements Callable<Integer> {
         LabPlan plan = design.read(files);
         TextOutput out = streams.text();
         List<Scenario> runnable = new ArrayList<>();
-        for (Scenario scenario : selected(plan.design().scenarios())) {
+        for (Scenario scenario : selected(plan)) {
             LabDesign.events(plan, scenario.steps()).stream().flatMap(List::stream).flatMap(event -> plan.unsupported(event).stream())
                     .findFirst().ifPresentOrElse(reason -> out.line(Style.WARNING, "Skipped '%s': %s".formatted(scenario.name(), reason)),
                             () -> runnable.add(scenario));
@@ -70,7 +71,8 @@ final class LabTestCommand implements Callable<Integer> {
         return different.isEmpty() ? ExitCode.FINE : ExitCode.FOUND;
     }
 
-    private List<Scenario> selected(List<Scenario> saved) throws Refusal {
+    private List<Scenario> selected(LabPlan plan) throws Refusal {
+        List<Scenario> saved = plan.design().scenarios();
         List<Scenario> selected = new ArrayList<>();
         for (String name : names) {
             selected.add(saved.stream().filter(each -> each.name().equals(name)).findFirst()
@@ -80,8 +82,9 @@ final class LabTestCommand implements Callable<Integer> {
                             saved.isEmpty() ? "none" : saved.stream().map(Scenario::name).collect(Collectors.joining("; "))))));
         }
         if (!steps.isEmpty()) {
-            selected.add(new Scenario(String.join(", then ", steps), "", steps.stream().map(step -> List.of(step.split(",", -1))).toList(),
-                    Scenario.Expectation.NONE));
+            List<List<String>> events = steps.stream().map(step -> List.of(step.split(NameRanges.COMMA, -1))).toList();
+            selected.add(
+                    new Scenario(String.join(", then ", steps), "", ListedNames.events(plan.facts(), events), Scenario.Expectation.NONE));
         }
         return selected.isEmpty() ? saved : selected;
     }

@@ -29,6 +29,11 @@ final class SelectedObjects {
         names = Names.of(topology.elements());
     }
 
+    boolean exists(String name) {
+        return !names.find(name).isEmpty() || facts.nodes().find(name).isPresent()
+                || ElementId.isValid(name) && topology.find(ElementId.of(name)).isPresent();
+    }
+
     /// Returns the one object that has this name or id.
     ElementId any(String name) throws Refusal {
         List<Element> found = names.find(name);

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.FileProblem;
@@ -190,8 +191,9 @@ final class SheetInput {
     }
 
     private void excludeRows(Spreadsheet file, List<TableChoices> tables) throws Refusal {
-        for (String name : excluded) {
-            if (tables.stream().allMatch(table -> table.linesNamed(name).isEmpty())) {
+        Predicate<String> hasRow = name -> tables.stream().anyMatch(table -> !table.linesNamed(name).isEmpty());
+        for (String name : ListedNames.expand("--exclude", excluded, hasRow)) {
+            if (!hasRow.test(name)) {
                 throw new Refusal("No row of %s has the name %s. Correct --exclude.".formatted(file.file(), name));
             }
             tables.replaceAll(table -> table.withLines(table.linesNamed(name), false));

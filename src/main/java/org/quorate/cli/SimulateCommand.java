@@ -34,6 +34,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.outage.LooseDisks;
 import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.text.NameRanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,7 +58,7 @@ final class SimulateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design file, or a CIB and its corosync.conf. Use - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--fail", paramLabel = "NAME,...", description = "Fail these objects at the same time. Components: host1/bmc, host1/psu1, host1/port1, node1/link0, cable:switch1/switch2.")
+    @Option(names = "--fail", paramLabel = "NAME,...", description = "Fail these objects at the same time. A range such as node1..node3 or node[1-3] names several. Components: host1/bmc, host1/psu1, host1/port1, node1/link0, cable:switch1/switch2.")
     private List<String> failures = List.of();
 
     @Option(names = "--do", paramLabel = "EVENT,...", description = "Apply these events at the same time: fail:NAME, crash:NAME[@NODE], return:NAME, standby:NODE, unstandby:NODE, "
@@ -126,7 +127,7 @@ final class SimulateCommand implements Callable<Integer> {
         }
         Facts told = beginning.facts(design.topology(), named);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
-        Scenario wanted = played.orElseGet(this::improvised);
+        Scenario wanted = played.isPresent() ? played.get() : improvised(told);
         Facts facts = LooseDisks.in(told, wanted.steps().stream().flatMap(List::stream).toList());
         Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
         WhatIf whatIf = WhatIf.of(facts, engine());
@@ -180,10 +181,10 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private static Stream<String> listed(String names) {
-        return Stream.of(names.split(",", -1));
+        return Stream.of(names.split(NameRanges.COMMA, -1));
     }
 
-    private Scenario improvised() {
+    private Scenario improvised(Facts facts) throws Refusal {
         List<List<String>> steps = new ArrayList<>();
         List<String> first = new ArrayList<>();
         failures.stream().flatMap(SimulateCommand::listed).forEach(name -> first.add(name.isEmpty() ? name : "fail:" + name));
@@ -192,6 +193,6 @@ final class SimulateCommand implements Callable<Integer> {
             steps.add(first);
         }
         later.forEach(step -> steps.add(listed(step).toList()));
-        return new Scenario("", "", steps, Scenario.Expectation.NONE);
+        return new Scenario("", "", ListedNames.events(facts, steps), Scenario.Expectation.NONE);
     }
 }

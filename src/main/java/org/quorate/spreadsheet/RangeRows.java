@@ -3,6 +3,7 @@ package org.quorate.spreadsheet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.Severity;
@@ -17,22 +18,26 @@ final class RangeRows {
 
     private final ColumnMapping mapping;
     private final SheetProblems problems;
+    private final Predicate<String> exists;
+    private final DashRanges dashes;
     private final int nameAt;
 
-    private RangeRows(ColumnMapping mapping, SheetProblems problems) {
+    private RangeRows(ColumnMapping mapping, Predicate<String> exists, SheetProblems problems) {
+        this.exists = exists;
         this.mapping = mapping;
         this.problems = problems;
+        dashes = new DashRanges(mapping, exists, problems);
         nameAt = mapping.namePosition();
     }
 
-    static TableChoices expanded(TableChoices table, SheetProblems problems) {
+    static TableChoices expanded(TableChoices table, Predicate<String> exists, SheetProblems problems) {
         Sheet sheet = table.sheet();
-        RangeRows ranges = new RangeRows(table.mapping(), problems);
+        RangeRows ranges = new RangeRows(table.mapping(), exists, problems);
         RowShape shape = new RowShape(table.mapping());
         List<Line> rows = new ArrayList<>();
         for (Line line : sheet.rows()) {
             boolean isExcluded = !table.lines().getOrDefault(line.number(), !line.hidden());
-            boolean isRead = ranges.nameAt >= 0 && !isExcluded && line.cells().stream().anyMatch(ranges::mayListSeveral)
+            boolean isRead = ranges.nameAt >= 0 && !isExcluded && ranges.mayListSeveral(line)
                     && shape.problem(line).isEmpty() && !Remarks.isRemark(sheet, line, ranges.nameAt);
             rows.addAll(isRead ? ranges.rows(line, Sheet.MOST_ROWS - rows.size()) : List.of(line));
         }
@@ -40,8 +45,12 @@ final class RangeRows {
         return table.withMapping(new ColumnMapping(expanded, table.mapping().targets()));
     }
 
-    private boolean mayListSeveral(String cell) {
-        return NameRanges.occurIn(cell) || listsMembers();
+    private boolean mayListSeveral(Line line) {
+        return line.cells().stream().anyMatch(RangeRows::resemblesRange) || listsMembers() || dashes.occurIn(line);
+    }
+
+    private static boolean resemblesRange(String cell) {
+        return NameRanges.occurIn(cell) || cell.contains("..");
     }
 
     /// Whether the names of a pair share one cell.
@@ -52,7 +61,7 @@ final class RangeRows {
     private List<Line> rows(Line line, int room) {
         List<String> names;
         try {
-            names = names(line.cell(nameAt));
+            names = names(dashes.name(line));
         } catch (IllegalArgumentException invalid) {
             problems.cell(Severity.ERROR, line, nameAt, String.valueOf(invalid.getMessage()));
             return List.of();
@@ -61,6 +70,11 @@ final class RangeRows {
             problems.cell(Severity.ERROR, line, nameAt,
                     "With its ranges, the table exceeds the limit of %d rows. Split it.".formatted(Sheet.MOST_ROWS));
             return List.of();
+        }
+        String name = line.cell(nameAt);
+        if (names.equals(List.of(name)) && resemblesRange(name) && !exists.test(name)) {
+            problems.note(Severity.WARNING, line, nameAt,
+                    "is read as one name. For several machines, write a range such as node1..node3 or node[1-3].");
         }
         List<List<String>> columns = new ArrayList<>();
         for (int at = 0; at < line.cells().size(); at++) {
@@ -75,10 +89,10 @@ final class RangeRows {
     }
 
     private List<String> names(String cell) {
-        if (listsMembers() && !TableWords.BUNDLED.isUnknown(cell)) {
-            return NameRanges.list(BETWEEN_MEMBERS.matcher(cell).replaceAll(","));
+        if (listsMembers() && !TableWords.BUNDLED.isUnknown(cell) && !exists.test(cell)) {
+            return NameRanges.list(BETWEEN_MEMBERS.matcher(cell).replaceAll(","), exists);
         }
-        return RangeRow.names(cell);
+        return RangeRow.names(cell, exists);
     }
 
     /// The value of a cell for each name.
@@ -86,7 +100,7 @@ final class RangeRows {
         String cell = line.cell(at);
         Target target = mapping.targets().get(at);
         try {
-            return target.isUsed() ? RangeRow.values(cell, count) : Collections.nCopies(count, cell);
+            return target.isUsed() ? RangeRow.values(dashes.value(line, at, count), count, exists) : Collections.nCopies(count, cell);
         } catch (IllegalArgumentException invalid) {
             if (target.equals(Target.UPLINK)) {
                 // A switch can have several uplinks.

@@ -114,7 +114,7 @@ final class SwitchRows {
             String text = each.cell().text();
             String list = writer.isSwitch(text) ? text : REMARK.matcher(text).replaceAll(" ");
             for (String part : writer.isSwitch(text) ? List.of(text) : List.of(BETWEEN_UPLINKS.split(list))) {
-                attempt(each.cell(), () -> NameRanges.expand(part.strip()).forEach(uplink -> link(each, uplink)));
+                attempt(each.cell(), () -> NameRanges.expand(part.strip(), writer::isSwitch).forEach(uplink -> link(each, uplink)));
             }
         }
         return writer.design();

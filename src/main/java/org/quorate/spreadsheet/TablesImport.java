@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.hosts.CellValues;
+import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.FileProblem;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.spreadsheet.Sheet.Line;
 
 /// Merges the included tables into a design: first the machines, then the switches and pairs that refer to them.
@@ -27,15 +30,16 @@ final class TablesImport {
     /// The problems with ranges, switches and pairs.
     private final Map<Integer, SheetProblems> problems = new TreeMap<>();
 
-    TablesImport(List<TableChoices> tables) {
+    TablesImport(List<TableChoices> tables, Topology topology) {
         this.tables = tables;
+        Predicate<String> exists = RangeRow.namesIn(topology);
         for (int index = 0; index < tables.size(); index++) {
             int at = index;
             if (tables.get(at).included()) {
                 SheetProblems own = new SheetProblems(tables.get(at).sheet());
                 problems.put(at, own);
                 tables.get(at).mapping().reportUnusable(own);
-                MixedTable parts = MixedTable.of(RangeRows.expanded(tables.get(at), own));
+                MixedTable parts = MixedTable.of(RangeRows.expanded(tables.get(at), exists, own));
                 parts.machines().ifPresent(table -> ofMachines.put(at, table));
                 parts.switches().filter(table -> table.sheet().errors().isEmpty()).ifPresent(table -> ofSwitches.put(at, table));
             }

@@ -31,10 +31,11 @@ public final class DesignsToExport {
 
     /// `-Dquorate.designs=PATTERN` takes some of them.
     public static Stream<String> names() throws IOException {
+        Stream<String> samples = files(Path.of("samples")).filter(name -> !name.endsWith(".csv"));
         Stream<String> examples = files(Path.of("src/test/resources/cib-examples")).filter(name -> name.matches(".*/(0\\d|10)-.*\\.xml"));
         Stream<String> random = IntStream.rangeClosed(1, ProofSize.CURRENT.of(50)).boxed()
                 .flatMap(seed -> Stream.of("shop-" + seed, "cluster-" + seed));
-        return Stream.of(files(Path.of("samples")), examples, random).flatMap(names -> names)
+        return Stream.of(samples, examples, random).flatMap(names -> names)
                 .filter(name -> name.matches(System.getProperty("quorate.designs", ".*")));
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
@@ -171,13 +172,14 @@ public final class MachineTable implements DesignTable {
         List<Integer> numbers = new ArrayList<>();
         List<MachineEdit.Row> entered = new ArrayList<>();
         List<Rejection> rejections = new ArrayList<>();
+        Predicate<String> exists = RangeRow.namesIn(design.topology());
         byRow.forEach((number, texts) -> {
             if (number < rowCount()) {
                 entered.add(new MachineEdit.Row(Optional.of(rows.get().get(number).id()), texts));
                 numbers.add(number);
                 return;
             }
-            RangeRow.expand(texts, (column, reason) -> rejections.add(rejection(number, column, texts, reason))).forEach(row -> {
+            RangeRow.expand(texts, exists, (column, reason) -> rejections.add(rejection(number, column, texts, reason))).forEach(row -> {
                 entered.add(new MachineEdit.Row(Optional.empty(), row));
                 numbers.add(number);
             });

@@ -30,7 +30,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
     public static final String DEFAULTS = "defaults";
 
     /// of the format, from which on there are short forms
-    private static final int VERSION = 2;
+    static final int VERSION = 2;
     private static final Schema DESCRIPTION =
             Schema.of("description", "Default values for the following items, up to the next `defaults`.");
     /// keys whose values have no braces

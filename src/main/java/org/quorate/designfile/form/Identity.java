@@ -12,6 +12,7 @@ import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.NaturalId;
+import org.quorate.text.NameRanges;
 
 /// The name and id of an element. The id is written where it is not the natural one.
 ///
@@ -49,9 +50,20 @@ record Identity(Class<? extends Element> kind, String nameKey, String descriptio
         }
         Optional<ElementId> natural = name.flatMap(present -> NaturalId.of(kind, present));
         if (name.isPresent() && natural.isEmpty()) {
-            reading.problem(from, "id is missing, and the name \"%s\" is not a valid ID. Add an id.".formatted(Shown.text(name.get())));
+            reading.problem(from, withoutId(name.get(), reading));
         }
         return natural;
+    }
+
+    private static String withoutId(String name, Reading reading) {
+        if (!NameRanges.occurIn(name)) {
+            return "id is missing, and the name \"%s\" is not a valid ID. Add an id.".formatted(Shown.text(name));
+        }
+        String advice = NameRanges.dotted(name).map(range -> "Write " + Shown.text(range))
+                .orElse("Write one item for each run of numbers, such as node1..node3");
+        String version = reading.version() < ElementList.VERSION ? " and set 'quorate: %d'".formatted(ElementList.VERSION) : "";
+        return "A design file cannot expand the range \"%s\". %s%s, or add an id for a single name."
+                .formatted(Shown.text(name), advice, version);
     }
 
     @Override

@@ -2,109 +2,76 @@ package org.quorate.designfile.form;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Entry;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
+import org.quorate.text.NameRanges;
+import org.quorate.text.NameSpan;
 
-/// Names that differ in a number: `node1..node16`, `node01..16`, `web1-on-guest1..web4-on-guest4`.
+/// The range in the name of an item. It turns the item into one for each name, and joins such items again.
 ///
-/// @param parts    the first name, in digits and what is none
-/// @param numbered which of the parts are the number
-/// @param isShort  whether the last name is nothing but its number
-record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean isShort, int first, int last) {
+/// @param text the range as it is written
+record NameRange(String text, NameSpan span) {
 
-    private static final int MOST = 1000;
-    private static final Pattern NUMBER_IN_NAME = Pattern.compile("[0-9]{1,9}");
     /// what stands for the number in an item
     static final Pattern NUMBER = Pattern.compile("\\{n(?:\\+([0-9]{1,6}))?\\}");
 
-    /// between digits and what is none
-    private static final Pattern DIGITS = Pattern.compile("(?<=[0-9])(?=[^0-9])|(?<=[^0-9])(?=[0-9])");
     private static final Pattern GROWING = Pattern.compile("0|[1-9][0-9]{0,5}");
 
     static Optional<NameRange> in(String text) {
-        int dots = text.indexOf("..");
-        if (dots <= 0 || text.indexOf("..", dots + 1) >= 0) {
-            return Optional.empty();
-        }
-        List<String> from = List.of(DIGITS.split(text.substring(0, dots)));
-        List<String> to = List.of(DIGITS.split(text.substring(dots + 2)));
-        int end = from.size() - 1;
-        boolean isShort = to.size() == 1 && from.size() > 1;
-        if (!isShort && to.size() != from.size()) {
-            return Optional.empty();
-        }
-        Set<Integer> numbered = IntStream.rangeClosed(0, end).filter(i -> isShort ? i == end : !from.get(i).equals(to.get(i))).boxed()
-                .collect(Collectors.toSet());
-        // a range of one
-        int number = numbered.isEmpty() ? end : numbered.iterator().next();
-        String first = from.get(number);
-        String last = to.get(isShort ? 0 : number);
-        boolean isRange = numbered.stream().allMatch(i -> isSame(from.get(i), first) && (isShort || isSame(to.get(i), last)))
-                && NUMBER_IN_NAME.matcher(first).matches() && NUMBER_IN_NAME.matcher(last).matches();
-        return isRange ? Optional.of(
-                new NameRange(text, from, numbered.isEmpty() ? Set.of(end) : numbered, isShort, Integer.parseInt(first),
-                        Integer.parseInt(last)))
-                : Optional.empty();
+        return NameSpan.parse(text).map(span -> new NameRange(text, span));
     }
 
-    private static boolean isSame(String number, String other) {
-        return number.replaceFirst("^0+(?=.)", "").equals(other.replaceFirst("^0+(?=.)", ""));
+    int first() {
+        return span.first();
+    }
+
+    private int last() {
+        return span.last();
     }
 
     boolean isUsable() {
-        return first <= last && last - first < MOST;
+        return span.size() >= 1 && span.size() <= NameRanges.MOST;
     }
 
     String refusal() {
-        return first > last
+        return first() > last()
                 ? "The range %s counts down. Put the smaller number first.".formatted(Shown.text(text))
-                : "The range %s exceeds the limit of %d objects.".formatted(Shown.text(text), MOST);
+                : "The range %s exceeds the limit of %d objects.".formatted(Shown.text(text), NameRanges.MOST);
     }
 
     /// The item once for each name, with `{n}` replaced by its number, and `{n+10}` by ten more.
     List<Mapping> applied(Mapping item, String nameKey) {
-        return IntStream.rangeClosed(first, last).mapToObj(number -> applied(item, nameKey, number)).toList();
+        return IntStream.rangeClosed(first(), last()).mapToObj(number -> applied(item, nameKey, number)).toList();
     }
 
     Mapping applied(Mapping item, String nameKey, int number) {
-        return ((Mapping) numbered(item, number)).with(nameKey, new Scalar(item.value(nameKey).orElseThrow().place(), name(number), false));
-    }
-
-    private String name(int number) {
-        return IntStream.range(0, parts.size())
-                .mapToObj(i -> numbered.contains(i) ? ("%0" + parts.get(i).length() + "d").formatted(number) : parts.get(i))
-                .collect(Collectors.joining());
+        return ((Mapping) numbered(item, number)).with(nameKey,
+                new Scalar(item.value(nameKey).orElseThrow().place(), span.name(number), false));
     }
 
     /// The item of which [#applied] makes these, all of the range or a part of it; empty where there is none.
     Optional<Mapping> joined(List<Mapping> items, String nameKey) {
         List<String> names = items.stream().map(item -> ((Scalar) item.value(nameKey).orElseThrow()).text()).toList();
-        return IntStream.rangeClosed(first, last - names.size() + 1)
-                .filter(number -> names.equals(names(number, number + names.size() - 1)))
+        return IntStream.rangeClosed(first(), last() - names.size() + 1)
+                .filter(number -> names.equals(span.part(number, number + names.size() - 1).names()))
                 .mapToObj(number -> part(number, number + names.size() - 1))
                 .findFirst()
                 // one alone needs no range
                 .flatMap(part -> part.joined(items.stream()
                         .map(item -> (Node) item.with(nameKey,
-                                Scalar.text(part.first == part.last && first < last ? name(part.first) : part.text())))
+                                Scalar.text(part.span.size() == 1 && span.size() > 1 ? span.name(part.first()) : part.text())))
                         .toList()))
                 .map(Mapping.class::cast);
     }
 
-    private List<String> names(int from, int to) {
-        return IntStream.rangeClosed(from, to).mapToObj(this::name).toList();
-    }
-
     NameRange part(int from, int to) {
-        String end = isShort ? ("%0" + parts.getLast().length() + "d").formatted(to) : name(to);
-        return from == first && to == last ? this : new NameRange(name(from) + ".." + end, parts, numbered, isShort, from, to);
+        NameSpan part = span.part(from, to);
+        return part.equals(span) ? this : new NameRange(part.text(), part);
     }
 
     private Optional<Node> joined(List<Node> nodes) {
@@ -147,7 +114,7 @@ record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean
 
     /// With `{n}` where the texts have their numbers, or something that grows with them.
     private Optional<String> joinedText(List<String> texts) {
-        List<List<String>> split = texts.stream().map(text -> List.of(DIGITS.split(text))).toList();
+        List<List<String>> split = texts.stream().map(NameSpan::split).toList();
         int size = split.getFirst().size();
         if (split.stream().anyMatch(parts -> parts.size() != size)) {
             return Optional.empty();
@@ -163,9 +130,9 @@ record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean
             if (!GROWING.matcher(parts.getFirst()).matches()) {
                 return Optional.empty();
             }
-            int more = Integer.parseInt(parts.getFirst()) - first;
+            int more = Integer.parseInt(parts.getFirst()) - first();
             if (more < 0
-                    || !parts.equals(IntStream.rangeClosed(first, last).mapToObj(number -> Integer.toString(number + more)).toList())) {
+                    || !parts.equals(IntStream.rangeClosed(first(), last()).mapToObj(number -> Integer.toString(number + more)).toList())) {
                 return Optional.empty();
             }
             joined.append(more == 0 ? "{n}" : "{n+" + more + "}");
@@ -175,7 +142,7 @@ record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean
 
     /// The last number in a name, which is `{n}` for an element that stands alone.
     static Optional<Integer> numberIn(String name) {
-        return List.of(DIGITS.split(name)).reversed().stream().filter(NUMBER_IN_NAME.asMatchPredicate()).findFirst().map(Integer::valueOf);
+        return NameSpan.split(name).reversed().stream().filter(NameSpan::isNumber).findFirst().map(Integer::valueOf);
     }
 
     static Node numbered(Node node, int number) {

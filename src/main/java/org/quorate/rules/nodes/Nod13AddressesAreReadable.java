@@ -10,6 +10,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Remote;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
@@ -18,6 +19,7 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
@@ -44,8 +46,12 @@ final class Nod13AddressesAreReadable implements Rule {
                 .flatMap(each -> facts.agent(each).provided(Asset.ADDRESS)
                         // RES-46 speaks of a length behind it
                         .map(address -> new Use(each, address, !facts.agent(each).is(AgentTrait.STRICT_ADDRESS))));
+        // These texts can also be URLs or lists, so only those that are meant as an IP address are judged.
+        Stream<Use> peers = facts.topology().elements().stream()
+                .flatMap(element -> peerAddresses(element).map(address -> new Use(element, address, true)))
+                .filter(use -> use.address().matches("[0-9.-]+"));
         // the same slip shows on a machine and on the node that it runs
-        return Stream.of(cluster, machines, services).flatMap(uses -> uses)
+        return Stream.of(cluster, machines, services, peers).flatMap(uses -> uses)
                 .filter(use -> !use.address().isEmpty() && PaddedAddress.parse(use.address()).isEmpty())
                 .collect(Collectors.groupingBy(Use::address, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(same -> wrong(same).map(reason -> Problem.of(
@@ -69,6 +75,16 @@ final class Nod13AddressesAreReadable implements Rule {
 
     private static String caseOf(String address) {
         return Addresses.isPossible(address) ? "prefix-length" : address.contains("#") ? "comment" : "malformed";
+    }
+
+    /// The addresses at which the cluster reaches a remote node, a fence device or a quorum device.
+    private static Stream<String> peerAddresses(Element element) {
+        return switch (element) {
+            case Primitive device when device.isFenceDevice() -> Stream.of("ip", "ipaddr").flatMap(name -> device.parameter(name).stream());
+            case Primitive resource -> Remote.writtenAddressOf(resource).stream();
+            case QuorumDevice device -> device.host().stream();
+            default -> Stream.empty();
+        };
     }
 
     private static Stream<Use> uses(PhysicalElement element) {

@@ -47,7 +47,7 @@ class DriftImportLawTest {
     static Stream<Named<String>> designs() throws IOException {
         List<Named<String>> designs = new ArrayList<>();
         try (Stream<Path> samples = Files.list(Path.of("samples"))) {
-            for (Path sample : samples.filter(Files::isRegularFile).sorted().toList()) {
+            for (Path sample : samples.filter(file -> file.toString().endsWith(".yaml")).sorted().toList()) {
                 designs.add(Named.of(sample.toString(), Files.readString(sample)));
             }
         }

@@ -36,6 +36,15 @@ class Nod13AddressesAreReadableTest {
     }
 
     @Test
+    void aRangeIsNoAddress() {
+        RuleVerdict.of(rule, at("192.0.2.11-13")).finds(on("node1").ofCase("malformed").stating("192.0.2.11-13"));
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("far", "ocf:pacemaker:remote").param("far", "server", "192.0.2.11-13"))
+                .finds(on("far").ofCase("malformed").stating("192.0.2.11-13"));
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("bmc", "stonith:fence_ipmilan").param("bmc", "ip", "192.0.2.11-13"))
+                .finds(on("bmc").ofCase("malformed").stating("192.0.2.11-13"));
+    }
+
+    @Test
     void ofAService() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2").param("vip", "ip", "192.0.2.300"))
                 .finds(on("vip").ofCase("malformed").stating("192.0.2.300"));

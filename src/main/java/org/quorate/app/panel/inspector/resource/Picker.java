@@ -119,7 +119,7 @@ final class Picker {
             return matching(options, "");
         }
         boolean hasRange = NameRanges.occurIn(text);
-        return NameRanges.listOrItems(text).stream()
+        return NameRanges.listOrItems(text, options::contains).stream()
                 .flatMap(word -> options.contains(word) ? Stream.of(word) : hasRange ? Stream.<String>empty()
                         : matching(options, word).stream())
                 .distinct().toList();

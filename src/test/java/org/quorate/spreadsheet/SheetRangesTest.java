@@ -1,0 +1,93 @@
+package org.quorate.spreadsheet;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.designfile.DesignText;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
+
+class SheetRangesTest {
+
+    private static List<String> hosts(SheetImport result) {
+        return result.design().topology().all(Host.class).map(Host::name).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            src/test/resources/cases/upstream/dash-range.csv   | node01 node02 node03
+            src/test/resources/cases/upstream/dotted-range.csv | node1 node2 node3
+            samples/hosts.csv                                  | node1 node2 node3 worker01 worker02 worker03 worker04 backup
+            """)
+    void aRangeGivesOneHostForEachName(Path file, String names) throws Exception {
+        SheetImport result = Imports.of(Files.readString(file));
+
+        assertThat(hosts(result)).containsExactly(names.split(" "));
+        assertThat(result.problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            n01-n02;;192.0.2.1-2               | host n01 192.0.2.1; host n02 192.0.2.2           |
+            n-01-02;;192.0.2.1 – 192.0.2.2     | host n-01 192.0.2.1; host n-02 192.0.2.2         |
+            n1 to n2;;192.0.2.[1-2]            | host n1 192.0.2.1; host n2 192.0.2.2             |
+            n[1-2];;192.0.2.41-42              | host n1 192.0.2.41; host n2 192.0.2.42           |
+            n1..n2;R1..R2;ip1-ip2              | host n1 R1 ip1; host n2 R2 ip2                   |
+            n1..n2;R1-2;                       | host n1 R1-2; host n2 R1-2                       | WARNING 2
+            Server 1..2;R1;                    | host Server 1 R1; host Server 2 R1               |
+            n01-n03;R1;192.0.2.1               | host n01-n03 R1 192.0.2.1                        | WARNING 1
+            r1-12;R1;r1-12                     | host r1-12 R1 r1-12                              | INFO 1
+            n [1-3];R1;                        | host n [1-3] R1                                  | WARNING 1
+            na..nc;R1;                         | host na..nc R1                                   | WARNING 1
+            r12-1;R1;                          | host r12-1 R1                                    |
+            n1;R1;192.0.2.1-2                  | host n1 R1                                       | ERROR 3
+            n1;R1;192-0-2-1                    | host n1 R1                                       | ERROR 3
+            n1-n2;R1;192.0.2.1-3               | host n1 R1; host n2 R1                           | ERROR 3
+            n1..n2;R1;192.0.2.255-256          | host n1 R1 192.0.2.255; host n2 R1               | ERROR 3
+            """)
+    void aDashIsARangeOnlyBesideARangeOfAddresses(String row, String machines, String problem) throws Exception {
+        SheetImport result = Imports.of("Host;Rack;IP\n" + row);
+
+        assertThat(Imports.machines(result)).isEqualTo(machines);
+        assertThat(result.problems().stream().map(each -> each.severity() + " " + each.column()).collect(Collectors.joining(", ")))
+                .isEqualTo(problem == null ? "" : problem);
+    }
+
+    @Test
+    void anExistingNameIsNoRange() throws Exception {
+        Design design = DesignText.parse("design", """
+                quorate: 5
+                topology:
+                  hosts: [{name: a1..a3, id: a}, {name: "b[1-2]", id: b}, {name: c1-c3}]
+                """).design();
+
+        SheetImport result = Imports.of(design, "Host;Rack\na1..a3;R1\nb[1-2];R1\nc1-c3;R1".getBytes(UTF_8));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a1..a3 R1; host b[1-2] R1; host c1-c3 R1");
+        assertThat(result.problems()).isEmpty();
+    }
+
+    @Test
+    void aRangeIsExpandedOrRefusedButNeverOneMachine() throws Exception {
+        List<String> forms = List.of("n%d..n%d", "n%d..%d", "n[%d-%d]", "n[%d-%d", "n[%d..%d]", "n{%d..%d}", "n%d..m%d", "n%d…%d",
+                "n%d-n%d", "n[%d:%d]", "n%d .. n%d", "n%d..n%d (spare)", "n%d..n%d and x");
+        Random random = new Random(1);
+        for (int round = 0; round < 150; round++) {
+            int first = random.nextInt(5, 20);
+            int last = first + List.of(-2, 1, 3, 1000, 900_000_000).get(random.nextInt(5));
+            String cell = forms.get(random.nextInt(forms.size())).formatted(first, last);
+
+            SheetImport result = Imports.of("Host;Rack;IP\n%s;R1;192.0.2.%d-%d".formatted(cell, first, last));
+
+            assertThat(hosts(result)).as(cell).hasSize(result.hasErrors() ? 0 : last - first + 1).allMatch(name -> name.matches("n\\d+"));
+        }
+    }
+}
