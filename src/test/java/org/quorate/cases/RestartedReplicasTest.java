@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.cli.Answer;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
@@ -24,6 +25,12 @@ import org.quorate.simulate.whatif.state.Warning;
 
 /// A replica is promoted only if its agent would promote it.
 class RestartedReplicasTest {
+
+    @Test
+    void aFurtherStandbyIsNotAdvisedIfTheAgentWaitsForAllReplicas() {
+        assertThat(Answer.to("check", "src/test/resources/cases/upstream/cold-start-galera.yaml").out())
+                .contains("Decide who forces the promotion").doesNotContain("Add a second standby");
+    }
 
     @ParameterizedTest
     @CsvSource({"cold-start-drbd, disk-clone", "cold-start-galera, db-clone"})

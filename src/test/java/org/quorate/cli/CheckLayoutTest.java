@@ -32,8 +32,8 @@ class CheckLayoutTest {
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
         assertThat(check("check", HEALTHY)).containsExactly(
                 "Check incomplete: 0 errors, 0 warnings. 1 of 6 services meets its goals only under conditions.",
-                "", "GOAL-01: The verdict for db-3 is conditional (crash, host, rack, nodes). Met if db-3 starts within 9",
-                "s.", "Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to 596 s).",
+                "", "GOAL-01: The verdict for db-3 is conditional (crash, host, rack, nodes). Met if db-3 starts within",
+                "9 s.", "Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to 596 s).",
                 "Not checked: 1 rule (no data). See --verbose.");
     }
 

@@ -45,7 +45,7 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
             case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING));
             case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new AllowElsewhere()));
-            case FAULT, SETTING, TIMEOUT, TWO_WRITERS, RESTART, START_CIRCLE, RESOURCE -> only(FINDING);
+            case FAULT, SETTING, TIMEOUT, TWO_WRITERS, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);
         };
     }
 

@@ -61,7 +61,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
                     coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
-            case NODES, BAN, RESOURCE, INSTANCES, CAPACITY, STRATEGY, CONSTRAINT, SETTING, TIMEOUT, REPLICA ->
+            case NODES, BAN, RESOURCE, INSTANCES, CAPACITY, STRATEGY, CONSTRAINT, SETTING, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS ->
                     concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
             case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
             case THRESHOLD, RACE, TIME, DEPENDENCY, WITNESS, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;

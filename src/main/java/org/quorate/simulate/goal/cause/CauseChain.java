@@ -54,6 +54,8 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         TIMEOUT,
         /// no replica of the named resource can take over, or confirm commits
         REPLICA,
+        /// all replicas of the named resource have stopped, and its agent waits for one that is missing
+        WAITS_FOR_REPLICAS,
         /// the named resource cannot start again for another reason
         RESOURCE,
         /// the design does not decide which partition survives
@@ -90,6 +92,7 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
 
     /// Whether it can repeat the reason of a fate or a fencing attempt. Other chains take the names of hardware from the design.
     private boolean quotesOutcome() {
-        return EnumSet.of(Kind.FENCING, Kind.FAULT, Kind.RESOURCE, Kind.SETTING, Kind.CONSTRAINT, Kind.REPLICA).contains(root.kind());
+        return EnumSet.of(Kind.FENCING, Kind.FAULT, Kind.RESOURCE, Kind.SETTING, Kind.CONSTRAINT, Kind.REPLICA, Kind.WAITS_FOR_REPLICAS)
+                .contains(root.kind());
     }
 }

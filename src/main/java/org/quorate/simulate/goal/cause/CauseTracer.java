@@ -293,6 +293,12 @@ final class CauseTracer {
                 .flatMap(bond -> banned(user, bond.with()).or(() -> refused(user, bond.with())).stream()).findFirst();
     }
 
+    /// A further standby does not help if the agent waits for every replica.
+    private static Kind replicaKind(Optional<Warning> warning) {
+        return warning.orElse(null) instanceof Warning.Replicas own && own.risk() == ReplicaRisk.WAITS_FOR_REPLICAS
+                ? Kind.WAITS_FOR_REPLICAS : Kind.REPLICA;
+    }
+
     /// Explains a resource that needs a promoted instance, where the agent promotes none.
     private Optional<CauseChain> refused(Resource user, Resource promotable) {
         Optional<Warning> refusal = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.NO_PRIMARY
@@ -300,7 +306,7 @@ final class CauseTracer {
         return refusal.map(CauseTracer::phrase).map(cause -> {
             chain.add(user, "needs the promoted instance of " + promotable.name());
             chain.add("Replicas", cause.clause(), Optional.empty());
-            return chain.end(Kind.REPLICA, List.of(promotable.name()), cause);
+            return chain.end(replicaKind(refusal), List.of(promotable.name()), cause);
         });
     }
 
@@ -360,7 +366,7 @@ final class CauseTracer {
         Phrase cause = timeout.or(() -> replicas.map(CauseTracer::phrase))
                 .orElseGet(() -> Phrase.of("no remaining instance of %s can take over", service.name()));
         chain.add("Replicas", cause.clause(), Optional.empty());
-        return chain.end(timeout.isPresent() ? Kind.TIMEOUT : Kind.REPLICA, List.of(service.name()), cause);
+        return chain.end(timeout.isPresent() ? Kind.TIMEOUT : replicaKind(replicas), List.of(service.name()), cause);
     }
 
     static Phrase phrase(Warning warning) {
