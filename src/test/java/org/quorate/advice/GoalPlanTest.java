@@ -5,6 +5,8 @@ import static org.quorate.simulate.goal.search.WeakDesigns.matrix;
 import static org.quorate.simulate.goal.search.WeakDesigns.read;
 import static org.quorate.simulate.goal.search.WeakDesigns.requiring;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -141,6 +144,14 @@ class GoalPlanTest {
         Design moved = Advise.finding(design.withGoals(List.of()), "DOM-01").advice().getFirst().edit().apply(design);
         assertThat(moved.topology().quorumDevice().orElseThrow().host()).contains("qnetd-host");
         assertThat(moved.topology().named(Host.class, "witness")).isEqualTo(design.topology().named(Host.class, "witness"));
+    }
+
+    @Test
+    void anArrayWithOnePowerSupplyGetsASecondOneAndNoMirror() throws Exception {
+        String text = Files.readString(Path.of("samples/three-nodes-by-hand.yaml")).replace(", {source: feed-b}]\n", "]\n");
+
+        assertThat(Advise.first(DesignText.parse("design.yaml", text).design()).text()).contains("Add a second power supply to array")
+                .doesNotContain("Mirror");
     }
 
     @Test

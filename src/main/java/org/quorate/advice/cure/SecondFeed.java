@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -37,7 +39,8 @@ final class SecondFeed implements Cure {
     private static boolean isDark(Equipment thing, Trouble trouble) {
         List<PowerSupply> supplies = thing.supplies();
         return !trouble.outage().works(thing.id()) && trouble.works(thing.place()) && !supplies.isEmpty()
-                && supplies.stream().noneMatch(supply -> trouble.works(supply.source()));
+                && IntStream.range(0, supplies.size()).noneMatch(
+                        i -> trouble.works(supplies.get(i).source()) && trouble.outage().works(Part.supply(thing.id(), i + 1)));
     }
 
     private static Optional<Candidate> feeding(List<Equipment> dark, Trouble trouble) {

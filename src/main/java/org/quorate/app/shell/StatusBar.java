@@ -26,7 +26,9 @@ public final class StatusBar extends HBox {
     public StatusBar(Node first, Region entries, List<? extends Node> right, ObservableBooleanValue shown, Tasks tasks) {
         getStyleClass().add("status-bar");
         work.getStyleClass().add("status-work");
-        work.setManaged(false);
+        // An unmanaged box keeps its last size, and would take the clicks on the entries below it.
+        work.managedProperty().bind(work.visibleProperty());
+        work.setVisible(false);
         entries.setMinWidth(0);
         entries.setPrefWidth(0);
         HBox.setHgrow(entries, Priority.ALWAYS);
@@ -39,7 +41,7 @@ public final class StatusBar extends HBox {
     /// The oldest piece of work; there is seldom more than one.
     private void show(List<RunningTask> running) {
         work.getChildren().clear();
-        work.setManaged(!running.isEmpty());
+        work.setVisible(!running.isEmpty());
         if (!running.isEmpty()) {
             RunningTask task = running.getFirst();
             ProgressBar bar = new ProgressBar();

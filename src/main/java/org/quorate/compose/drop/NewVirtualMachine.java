@@ -140,7 +140,7 @@ final class NewVirtualMachine {
     /// Source: resource-agents, ocf:heartbeat:VirtualDomain
     Primitive resource(Fresh fresh, String name, VirtualMachine vm, List<Nv> remote) {
         boolean migrates = draft.topology().intentions().liveMigration();
-        List<Nv> parameters = new ArrayList<>(List.of(Nv.of("config", GeneratedValues.domainFile(vm.name())), Nv.of("hypervisor", "qemu:///system")));
+        List<Nv> parameters = new ArrayList<>(List.of(Nv.of("config", GeneratedValues.domainFile(vm.name(), draft.topology())), Nv.of("hypervisor", "qemu:///system")));
         List<Nv> meta = new ArrayList<>(remote);
         List<Operation> operations = new ArrayList<>(List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")),
                 Operation.of("start", "0s", Map.of("timeout", "120s")), Operation.of("stop", "0s", Map.of("timeout", "300s"))));

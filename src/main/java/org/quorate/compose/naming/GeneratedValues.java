@@ -23,12 +23,24 @@ public final class GeneratedValues {
 
     private static final String CONFIG = "config";
     private static final String IMAGE = "image";
+    private static final String LIBVIRT_FOLDER = "/etc/libvirt/qemu/";
 
     private GeneratedValues() {
     }
 
-    public static String domainFile(String vm) {
-        return "/etc/libvirt/qemu/" + vm + ".xml";
+    /// Returns the path for a new VM: in the folder that all other definitions share, or else in that of libvirt.
+    public static String domainFile(String vm, Topology topology) {
+        List<String> folders = topology.all(Primitive.class).filter(resource -> resource.machine().isPresent())
+                .flatMap(resource -> folder(resource).stream()).distinct().toList();
+        return domainFile(vm, folders.size() == 1 ? folders.getFirst() : LIBVIRT_FOLDER);
+    }
+
+    private static String domainFile(String vm, String folder) {
+        return folder + vm + ".xml";
+    }
+
+    private static Optional<String> folder(Primitive resource) {
+        return resource.parameter(CONFIG).filter(path -> path.startsWith("/")).map(path -> path.substring(0, path.lastIndexOf('/') + 1));
     }
 
     public static String image(String service) {
@@ -37,9 +49,10 @@ public final class GeneratedValues {
 
     /// Completes a rename, and reports each value that follows in the given design.
     static Edit following(Design design, Edit renaming) {
-        List<Assumed> assumed = followed(design.topology(), renaming.apply(design).topology()).stream().map(Followed::assumed).toList();
+        List<Assumed> assumed =
+                followed(design.topology(), renaming.apply(design).topology(), false).stream().map(Followed::assumed).toList();
         return renaming.completed((before, after) -> Edit
-                .put("", followed(before.topology(), after.topology()).stream().map(Followed::element).toList()).apply(after))
+                .put("", followed(before.topology(), after.topology(), false).stream().map(Followed::element).toList()).apply(after))
                 .assuming(assumed);
     }
 
@@ -47,7 +60,7 @@ public final class GeneratedValues {
     public static Edit followingInNew(Design before, Edit edit, Predicate<ElementId> isNew) {
         Design after = edit.apply(before);
         List<Followed> followed =
-                followed(before.topology(), after.topology()).stream().filter(each -> isNew.test(each.element().id())).toList();
+                followed(before.topology(), after.topology(), true).stream().filter(each -> isNew.test(each.element().id())).toList();
         if (followed.isEmpty()) {
             return edit;
         }
@@ -62,18 +75,20 @@ public final class GeneratedValues {
     private record Followed(Element element, Assumed assumed) {
     }
 
-    private static List<Followed> followed(Topology before, Topology after) {
+    /// @param inAnyFolder whether a definition outside the folder of libvirt follows too
+    private static List<Followed> followed(Topology before, Topology after, boolean inAnyFolder) {
         List<Followed> followed = new ArrayList<>();
-        after.all(Primitive.class).forEach(resource -> followedFile(resource, before, after).ifPresent(followed::add));
+        after.all(Primitive.class).forEach(resource -> followedFile(resource, before, after, inAnyFolder).ifPresent(followed::add));
         after.all(Bundle.class).forEach(
                 bundle -> before.find(bundle.id(), Bundle.class).flatMap(old -> followedImage(old, bundle)).ifPresent(followed::add));
         return followed;
     }
 
     /// Two resources must not get the same definition.
-    private static Optional<Followed> followedFile(Primitive resource, Topology before, Topology after) {
-        Optional<String> old = before.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name()));
-        return after.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name()))
+    private static Optional<Followed> followedFile(Primitive resource, Topology before, Topology after, boolean inAnyFolder) {
+        String folder = folder(resource).filter(_ -> inAnyFolder).orElse(LIBVIRT_FOLDER);
+        Optional<String> old = before.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name(), folder));
+        return after.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name(), folder))
                 .filter(path -> old.isPresent() && !old.get().equals(path) && resource.parameter(CONFIG).equals(old))
                 .filter(path -> after.all(Primitive.class).noneMatch(other -> other.parameter(CONFIG).equals(Optional.of(path))))
                 .map(path -> new Followed(

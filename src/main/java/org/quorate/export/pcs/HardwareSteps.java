@@ -22,6 +22,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.PowerSupply;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
@@ -77,6 +78,13 @@ final class HardwareSteps {
         }
     }
 
+    /// The cluster can start a VM only on nodes that have its libvirt definition.
+    private String definition(PhysicalElement vm) {
+        return after.topology().all(Primitive.class).filter(resource -> resource.machine().equals(Optional.of(vm.id())))
+                .flatMap(resource -> resource.parameter("config").stream()).findFirst()
+                .map(" Copy its definition to %s on each node that can run it."::formatted).orElse("");
+    }
+
     /// The steps for whole objects that come or go.
     List<ManualStep> objects() {
         List<ManualStep> steps = new ArrayList<>();
@@ -87,7 +95,7 @@ final class HardwareSteps {
                 case Rack _ -> "Install %s.";
                 default -> "Set up %s.";
             };
-            steps.add(ManualStep.before(text.formatted(title(element))).about(element.id()));
+            steps.add(ManualStep.before(text.formatted(title(element)) + definition(element)).about(element.id()));
         }
         match.removed().forEach(element -> steps.add(ManualStep.after("Remove " + title(element) + ".").about(element.id())));
         return steps;

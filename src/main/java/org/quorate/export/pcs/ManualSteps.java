@@ -126,7 +126,8 @@ final class ManualSteps {
     }
 
     private static String enabling(ObjectChange change) {
-        return change.kind() == ObjectChange.Kind.ADDED ? "Enable SBD" : change.values().stream()
+        return change.kind() == ObjectChange.Kind.ADDED ? "Install sbd and test the watchdog on each cluster node. Enable SBD" : change
+                .values().stream()
                 .map(value -> "%s: %s -> %s".formatted(value.name(), value.before().orElse("nothing"), value.after().orElse("nothing")))
                 .collect(Collectors.joining("; ", "Change the SBD settings (", ")"));
     }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.GuestPreference;
 import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -38,6 +39,7 @@ public final class EffectReader {
     private final SchedulingProblem problem;
     private final Set<String> disabled;
     private final Map<String, Integer> usualInstances = new HashMap<>();
+    private final Map<String, GuestPreference> guestPreferences = new HashMap<>();
 
     public EffectReader(WhatIf whatIf) {
         this.whatIf = whatIf;
@@ -47,6 +49,9 @@ public final class EffectReader {
         disabled = units.stream().flatMap(this::disabled).map(Primitive::name).collect(Collectors.toSet());
         Map<String, Long> running = counts(whatIf.running().placement().keySet().stream());
         units.stream().filter(Services.Unit::isService).forEach(unit -> usualInstances.put(unit.name(), instances(unit, running)));
+        for (Services.Unit unit : units) {
+            GuestPreference.of(facts, unit.resource()).ifPresent(found -> guestPreferences.put(unit.name(), found));
+        }
     }
 
     /// Returns the number of instances of a service that run before any failure.
@@ -101,8 +106,8 @@ public final class EffectReader {
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : results) {
             int usual = usualInstances(result.name());
-            Optional<String> doubt = doubts.isEmpty() ? Optional.empty()
-                    : doubts.stream().filter(each -> each.concerns().test(result.unit())).findFirst().map(Doubt::text);
+            Optional<String> doubt = doubts.stream().filter(each -> each.concerns().test(result.unit())).findFirst().map(Doubt::text)
+                    .or(() -> strayStart(result.unit(), serving));
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
@@ -112,6 +117,18 @@ public final class EffectReader {
             }
         }
         return effects;
+    }
+
+    /// Pacemaker starts a service outside the guest nodes that it prefers, but the design does not show that it can run there.
+    private Optional<String> strayStart(Services.Unit unit, List<Fate> serving) {
+        GuestPreference preference = guestPreferences.get(unit.name());
+        if (preference == null) {
+            return Optional.empty();
+        }
+        return serving.stream().filter(fate -> fate.turn() == Turn.MOVED && unit.members().contains(fate.resource()))
+                .filter(fate -> fate.from().filter(preference::isStray).isEmpty()).flatMap(fate -> fate.to().stream())
+                .filter(preference::isStray).findFirst()
+                .map(node -> "%s starts on %s, which may lack its software and data (REM-21).".formatted(unit.name(), node));
     }
 
     private record Doubt(String text, Predicate<Services.Unit> concerns) {

@@ -91,5 +91,7 @@ class ImportRunningTest {
         Frames.until(() -> !call.isAlive());
         window.settle();
         assertThat(window.dialogs().asked()).hasSize(1);
+        assertThat(window.stage().getScene().lookup(".status-work").isVisible()).as("it would take clicks from the status entries")
+                .isFalse();
     }
 }

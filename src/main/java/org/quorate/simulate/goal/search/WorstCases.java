@@ -163,7 +163,7 @@ final class WorstCases {
             if (!origins.isEmpty() && misses.isEmpty()) {
                 KindSearch search = search(new Variant(duringMaintenance, limits));
                 KindSearch.Evidence evidence = search.evidence(service, requirement, isIgnored, search.newRepeats());
-                evidence.trials().stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.NOT_MET)
+                evidence.trials().stream().filter(trial -> isThreat(requirement, trial.effect()))
                         .filter(trial -> !isIgnored.test(trial.failure())).forEach(misses::add);
                 extent = extent.min(evidence.extent());
             }
@@ -178,6 +178,11 @@ final class WorstCases {
             threats.addAll(explained++ < MOST_EXPLAINED ? explain(miss, origin, requirement) : asBefore(origin, threats));
         }
         return new Result(threats, threats.isEmpty() ? extent : SearchExtent.COMPLETE);
+    }
+
+    /// An answer that makes the result uncertain must not leave the goal met either.
+    private static boolean isThreat(Requirement requirement, ServiceEffect effect) {
+        return requirement.verdict(effect) == GoalVerdict.NOT_MET || effect.doubt().isPresent();
     }
 
     private KindSearch search(Variant variant) {
@@ -195,7 +200,7 @@ final class WorstCases {
             }
             List<Event> events = events(origin.failure(), chosen);
             ServiceEffect effect = simulate(new Simulation(miss.preparation(), events)).get(miss.service());
-            return effect != null && requirement.verdict(effect) == GoalVerdict.NOT_MET;
+            return effect != null && isThreat(requirement, effect);
         };
         List<Threat> threats = new ArrayList<>();
         List<List<PossibleDependency>> rest = new ArrayList<>();

@@ -11,15 +11,21 @@ import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Plan;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.Offer;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CablingSetup;
+import org.quorate.compose.drop.PaletteDrop;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.designfile.DesignText;
+import org.quorate.diff.Comparison;
+import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
@@ -105,6 +111,18 @@ class AnsweredImportTest {
         assertThat(mirror.supplies()).isEqualTo(after.named(Host.class, "mill2").orElseThrow().supplies());
         assertThat(after.named(SharedStorage.class, "san-1").orElseThrow().luns().getFirst().witness())
                 .isEqualTo(after.named(Site.class, "lobby").map(Site::id));
+    }
+
+    @Test
+    void theDefinitionOfANewGuestIsBesideThoseOfTheOthers() throws Exception {
+        Design before = parse(text().replace("/etc/libvirt/qemu/", "/etc/pacemaker/vm/"));
+        Offer guest = PaletteDrop.of(before, Facts.of(before.topology()), PaletteItem.GUEST_NODE, Optional.empty()).choices().getFirst();
+        Design after = guest.edit().apply(before);
+
+        assertThat(after.topology().all(Primitive.class).flatMap(each -> each.parameter("config").stream())).hasSize(3)
+                .allMatch(path -> path.startsWith("/etc/pacemaker/vm/"));
+        assertThat(Comparison.of(before, after, Optional.empty(), Advise.CHECKER).script(ExportOptions.DEFAULT).text())
+                .contains("Copy its definition to /etc/pacemaker/vm/");
     }
 
     @Test
