@@ -1,9 +1,12 @@
-package org.quorate.analysis;
+package org.quorate.analysis.faults;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 
