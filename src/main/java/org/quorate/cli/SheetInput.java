@@ -19,6 +19,7 @@ import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
 import org.quorate.spreadsheet.ClusterColumn;
+import org.quorate.spreadsheet.ColumnGuess;
 import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.RoleChoice;
 import org.quorate.spreadsheet.Sheet;
@@ -119,7 +120,7 @@ final class SheetInput {
         mapRoles(file, tables);
         excludeRows(file, tables);
         SheetImport merged = SheetImport.of(design, Facts.of(design.topology()), ofCluster(file, tables));
-        List<FileProblem> problems = new ArrayList<>(ignored(tables, verbose));
+        List<FileProblem> problems = new ArrayList<>(notes(tables, verbose));
         problems.addAll(merged.problems());
         boolean isMapped = tables.stream().filter(TableChoices::included).allMatch(table -> table.mapping().problems().isEmpty());
         if (!isMapped || merged.hasErrors() && !partly) {
@@ -212,8 +213,9 @@ final class SheetInput {
         return new Refusal("The %s %s does not exist. Use one of: %s.".formatted(noun, name, String.join(", ", known.toList())));
     }
 
-    /// Names the sheets and columns that no option has excluded. A row without a header for names can be values, and is not quoted.
-    private List<FileProblem> ignored(List<TableChoices> tables, boolean verbose) throws Refusal {
+    /// Names the guessed columns, and the ignored sheets and columns that no option has excluded.
+    /// A row without a header for names can be values, and is not quoted.
+    private List<FileProblem> notes(List<TableChoices> tables, boolean verbose) throws Refusal {
         List<FileProblem> notes = new ArrayList<>();
         List<String> others = SheetSelection.ignored(tables);
         if (!others.isEmpty()) {
@@ -222,6 +224,14 @@ final class SheetInput {
         }
         for (TableChoices table : tables) {
             List<Integer> positions = new ArrayList<>(table.mapping().ignored());
+            if (table.included() && table.mapping().hasNames()) {
+                List<ColumnGuess> guesses = guesses(table.mapping());
+                guesses.forEach(guess -> notes.add(note(table.sheet(), guess)));
+                positions.removeAll(guesses.stream().map(ColumnGuess::position).toList());
+                if (verbose) {
+                    notes.add(meanings(table.mapping()));
+                }
+            }
             for (String text : columns) {
                 Assignment assignment = Assignment.ofColumn(text);
                 if (Target.named(assignment.value()).equals(Optional.of(Target.IGNORE))) {
@@ -237,6 +247,31 @@ final class SheetInput {
             }
         }
         return notes;
+    }
+
+    /// A meaning that an option gives is no guess.
+    private List<ColumnGuess> guesses(ColumnMapping mapping) throws Refusal {
+        List<Integer> chosen = headers().stream().flatMap(header -> mapping.positions(header).stream()).toList();
+        return ColumnGuess.in(mapping).stream().filter(guess -> !chosen.contains(guess.position())).toList();
+    }
+
+    private static FileProblem note(Sheet sheet, ColumnGuess guess) {
+        String title = sheet.title(guess.position());
+        List<String> options = guess.alternatives().stream().map(other -> "--column \"%s=%s\"".formatted(title, other.id())).toList();
+        return new FileProblem(Severity.WARNING, sheet.header().number(), guess.position() + 1,
+                "%s To change that, use %s.".formatted(guess.statement(), String.join(" or ", options)), sheet.source().place());
+    }
+
+    private static FileProblem meanings(ColumnMapping mapping) {
+        Sheet sheet = mapping.sheet();
+        List<String> meanings = new ArrayList<>();
+        for (int at = 0; at < mapping.targets().size(); at++) {
+            if (!mapping.targets().get(at).equals(Target.IGNORE)) {
+                meanings.add(sheet.title(at) + "=" + mapping.targets().get(at).id());
+            }
+        }
+        return new FileProblem(Severity.INFO, sheet.header().number(), 0, "Imported columns: " + String.join(", ", meanings) + ".",
+                sheet.source().place());
     }
 
     private static String listed(List<String> names, boolean verbose) {

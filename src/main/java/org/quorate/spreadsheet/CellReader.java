@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.compose.hosts.MachineColumn;
@@ -38,6 +39,7 @@ final class CellReader {
     private final RackNames racks;
     private final CellLists lists;
     private final List<Line> rows;
+    private final Map<Integer, List<Line>> rowsByNumber;
     private final boolean isExport;
     private final Map<Integer, MemoryColumn> sizes = new HashMap<>();
     private final Map<Integer, Map<String, Set<String>>> namesByText = new HashMap<>();
@@ -46,6 +48,7 @@ final class CellReader {
     CellReader(ColumnMapping mapping, List<Line> rows, boolean onlyVms, Topology topology, SheetProblems problems) {
         this.mapping = mapping;
         this.rows = rows;
+        rowsByNumber = rows.stream().collect(Collectors.groupingBy(Line::number));
         this.problems = problems;
         isExport = Origin.of(mapping.sheet()) != Origin.OTHER;
         lists = new CellLists(mapping.sheet(), topology);
@@ -156,8 +159,7 @@ final class CellReader {
         if (mayHoldPassword(target, line.cell(at))) {
             return true;
         }
-        boolean isOwnAddress = target.is(MachineField.ADDRESS) || target.is(MachineField.BMC_ADDRESS);
-        if (isOwnAddress && line.is(at, Mark.DITTO) && isRepeated(new SourcedValue(line.cell(at), line, at, problems))) {
+        if (target.isOwnAddress() && line.is(at, Mark.DITTO) && isRepeated(new SourcedValue(line.cell(at), line, at, problems))) {
             problems.cell(Severity.WARNING, line, at, "The cell repeats the address of the row above, but each machine needs its own.");
             return false;
         }
@@ -227,10 +229,23 @@ final class CellReader {
         }
         Matcher address = DECORATED_ADDRESS.matcher(text);
         boolean isDecorated = address.matches() && (text.startsWith("http") || IpAddress.parse(address.group(1)).isPresent());
+        String plain = isDecorated ? address.group(1) : text;
+        int sharing = field == MachineField.PDU_ADDRESS ? 1 : machinesWith(cell);
+        if (sharing > 1) {
+            cell.refuse(Severity.ERROR, "The row has %d machines, and each needs its own address. Write a range such as %s."
+                    .formatted(sharing, AddressLists.exampleRange(plain, sharing)));
+            return Optional.empty();
+        }
         if (isDecorated && text.matches(".*/\\d+")) {
             problems.note(Severity.INFO, cell.line(), cell.at(), "is imported without its prefix length.");
         }
-        return Optional.of(isDecorated ? address.group(1) : text);
+        return Optional.of(plain);
+    }
+
+    /// How many machines get their value from this cell. There are several if the name of its row is a range.
+    private int machinesWith(SourcedValue cell) {
+        List<Line> expanded = rowsByNumber.getOrDefault(cell.line().number(), List.of());
+        return (int) expanded.stream().filter(row -> row.cell(cell.at()).equals(cell.text())).count();
     }
 
     /// Machines share devices, but not ports.

@@ -20,7 +20,7 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
     }
 
     public static ColumnMapping of(Sheet sheet) {
-        return new RelationColumns(new ColumnRecognition(sheet, HiddenColumns.replaced(sheet)).mapping()).mapping();
+        return BondColumns.proposed(new RelationColumns(new ColumnRecognition(sheet, HiddenColumns.replaced(sheet)).mapping()).mapping());
     }
 
     /// The positions of a header, whatever its letter case and punctuation.

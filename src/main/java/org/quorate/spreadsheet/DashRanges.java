@@ -19,6 +19,7 @@ final class DashRanges {
     private final Predicate<String> exists;
     private final SheetProblems problems;
     private final int nameAt;
+    private final int pairAt;
     /// The columns with an address that belongs to one machine.
     private final List<Integer> addressColumns;
 
@@ -27,8 +28,9 @@ final class DashRanges {
         this.exists = exists;
         this.problems = problems;
         nameAt = mapping.namePosition();
+        pairAt = mapping.pairPosition();
         addressColumns = IntStream.range(0, mapping.targets().size())
-                .filter(at -> is(at, MachineField.ADDRESS) || is(at, MachineField.BMC_ADDRESS)).boxed().toList();
+                .filter(at -> mapping.targets().get(at).isOwnAddress()).boxed().toList();
     }
 
     boolean occurIn(Line line) {
@@ -50,7 +52,7 @@ final class DashRanges {
         return line.cell(nameAt);
     }
 
-    /// Machines share racks and switches, but not addresses and outlets.
+    /// Machines share racks and switches, but not addresses, outlets and partners.
     ///
     /// @param count the number of names in the row
     String value(Line line, int at, int count) {
@@ -58,7 +60,12 @@ final class DashRanges {
         if (span.isEmpty()) {
             return line.cell(at);
         }
-        if (isOfAddresses(span.get()) || addressColumns.contains(at) || is(at, MachineField.OUTLET)) {
+        if (at == pairAt) {
+            // Beside a partner, each name starts a pair of its own. Otherwise the names are the members of one pair.
+            return mapping.targets().contains(Target.PARTNER) ? span.get().text() : line.cell(at);
+        }
+        if (isOfAddresses(span.get()) || addressColumns.contains(at) || is(at, MachineField.OUTLET)
+                || mapping.targets().get(at).equals(Target.PARTNER)) {
             return span.get().text();
         }
         problems.note(Severity.WARNING, line, at,

@@ -1,11 +1,13 @@
 package org.quorate.spreadsheet;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineEdit;
@@ -23,6 +25,7 @@ final class ListedMachine {
     private final SourcedValue name;
     private final Optional<ElementId> target;
     private final Map<MachineColumn, SourcedValue> values = new LinkedHashMap<>();
+    private final Set<MachineColumn> bonded = new HashSet<>();
     private RowKinds.Decision decision;
     private boolean hasRoleText;
 
@@ -58,6 +61,11 @@ final class ListedMachine {
         }
     }
 
+    /// The switch of this column forms a bond with that of link 0.
+    void markBonded(MachineColumn column) {
+        bonded.add(column);
+    }
+
     Optional<SourcedValue> remove(MachineColumn column) {
         return Optional.ofNullable(values.remove(column));
     }
@@ -73,6 +81,9 @@ final class ListedMachine {
             SourcedValue own = hostHasRow ? host.values.get(column) : host.values.computeIfAbsent(column, _ -> value);
             if (own != null && CellValues.isSameName(own.text(), value.text())) {
                 values.remove(column);
+                if (bonded.remove(column)) {
+                    host.markBonded(column);
+                }
             }
         }
     }
@@ -104,7 +115,7 @@ final class ListedMachine {
         if (target.isEmpty()) {
             texts.put(NAME, name.text());
         }
-        return new MachineEdit.Row(target, texts);
+        return new MachineEdit.Row(target, texts, bonded);
     }
 
     void report(MachineEdit.Refused refused) {

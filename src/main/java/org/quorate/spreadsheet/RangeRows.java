@@ -99,6 +99,10 @@ final class RangeRows {
     private List<String> values(Line line, int at, int count) {
         String cell = line.cell(at);
         Target target = mapping.targets().get(at);
+        List<String> addresses = target.isOwnAddress() ? AddressLists.read(cell) : List.of();
+        if (addresses.size() == count) {
+            return addresses;
+        }
         try {
             return target.isUsed() ? RangeRow.values(dashes.value(line, at, count), count, exists) : Collections.nCopies(count, cell);
         } catch (IllegalArgumentException invalid) {

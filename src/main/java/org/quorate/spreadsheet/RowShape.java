@@ -67,6 +67,9 @@ final class RowShape {
         boolean isName = field == MachineField.NAME;
         boolean isUser = field == MachineField.BMC_USER;
         boolean isAddress = ADDRESSES.contains(field);
+        if (isAddress && !lacksCells && !AddressLists.read(cell).isEmpty()) {
+            return Optional.empty();
+        }
         boolean allowsSeparator = !lacksCells && !isUser && !isAddress && (!isName || secrets.isEmpty()) && cell.lines().count() == 1;
         return find(SEPARATOR, cell).filter(_ -> !allowsSeparator)
                 .or(() -> find(WORD_BREAK, cell).filter(_ -> lacksSecret && (isName || isUser)))

@@ -41,7 +41,7 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
     public record Row(int table, int line, String name, Optional<MachineKind> kind, boolean proposed) {}
 
     public static SheetImport of(Design design, Facts facts, List<TableChoices> tables) {
-        return new TablesImport(tables, design.topology()).into(design, facts);
+        return new TablesImport(tables, design, facts).into(design, facts);
     }
 
     public boolean hasErrors() {

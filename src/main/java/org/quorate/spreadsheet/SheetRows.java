@@ -186,6 +186,14 @@ final class SheetRows {
             values.remove(MachineColumn.of(MachineField.RUNS_ON));
         }
         rows.add(new RowMerger.Row(line, values));
+        values.forEach((column, value) -> {
+            if (mapping.targets().get(value.at()).isBond()) {
+                machine.markBonded(column);
+                problems.add(Severity.INFO, sheet.header(), value.at(), ("%s is read as a further switch of a bond, on the network of "
+                        + "link 0. For a separate link, add a column Ring%d IP, or map this column to switch-%2$d.")
+                        .formatted(sheet.title(value.at()), column.index()));
+            }
+        });
         if (cells.isReadable(line, roleAt)) {
             addRole(line, values);
             if (line.hasValue(roleAt) || TableWords.BUNDLED.role(line.cell(roleAt)).isPresent()) {

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.hosts.CellValues;
+import org.quorate.compose.hosts.MachineTable;
 import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.FileProblem;
 import org.quorate.model.Design;
-import org.quorate.model.Topology;
 import org.quorate.spreadsheet.Sheet.Line;
 
 /// Merges the included tables into a design: first the machines, then the switches and pairs that refer to them.
@@ -30,20 +30,29 @@ final class TablesImport {
     /// The problems with ranges, switches and pairs.
     private final Map<Integer, SheetProblems> problems = new TreeMap<>();
 
-    TablesImport(List<TableChoices> tables, Topology topology) {
+    TablesImport(List<TableChoices> tables, Design design, Facts facts) {
         this.tables = tables;
-        Predicate<String> exists = RangeRow.namesIn(topology);
+        Predicate<String> exists = RangeRow.namesIn(design.topology());
+        boolean hasSecondLink = hasSecondLink(design, facts);
         for (int index = 0; index < tables.size(); index++) {
             int at = index;
             if (tables.get(at).included()) {
                 SheetProblems own = new SheetProblems(tables.get(at).sheet());
                 problems.put(at, own);
                 tables.get(at).mapping().reportUnusable(own);
-                MixedTable parts = MixedTable.of(RangeRows.expanded(tables.get(at), exists, own));
+                TableChoices chosen = tables.get(at);
+                TableChoices linked = hasSecondLink ? chosen.withMapping(BondColumns.asLinks(chosen.mapping(), own)) : chosen;
+                MixedTable parts = MixedTable.of(RangeRows.expanded(linked, exists, own));
                 parts.machines().ifPresent(table -> ofMachines.put(at, table));
                 parts.switches().filter(table -> table.sheet().errors().isEmpty()).ifPresent(table -> ofSwitches.put(at, table));
             }
         }
+    }
+
+    private boolean hasSecondLink(Design design, Facts facts) {
+        return tables.stream().anyMatch(table -> table.included() && BondColumns.hasSecondAddress(table.mapping()))
+                || BondColumns.hasSecondLink(MachineTable.hosts(design, facts))
+                || BondColumns.hasSecondLink(MachineTable.vms(design, facts));
     }
 
     SheetImport into(Design design, Facts facts) {

@@ -41,6 +41,14 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
                 Optional.empty());
     }
 
+    /// A further switch on the network of link 0.
+    ///
+    /// @param index among the switches of a machine, from 1
+    static Target bond(int index) {
+        return new Target("bond-switch-" + Character.toString('a' + index), "Bond, switch " + Character.toString('A' + index),
+                Optional.of(new MachineColumn(MachineField.SWITCH, index)), Optional.empty());
+    }
+
     /// Every meaning that the user can choose.
     ///
     /// @param count of links, and of power supplies
@@ -50,7 +58,9 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
         for (MachineKind kind : MachineKind.values()) {
             for (MachineColumn column : MachineColumn.all(kind, count, count)) {
                 choices.add(of(column));
-                if (column.field() == MachineField.CPUS) {
+                if (column.field() == MachineField.SWITCH && column.index() > 0) {
+                    choices.add(bond(column.index()));
+                } else if (column.field() == MachineField.CPUS) {
                     choices.add(SOCKETS);
                 } else if (column.field() == MachineField.MEMORY) {
                     Stream.of("MiB", "GiB", "TiB").map(Target::memory).forEach(choices::add);
@@ -79,6 +89,20 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
 
     boolean is(MachineField field) {
         return column.isPresent() && column.get().field() == field;
+    }
+
+    /// Whether it is an address that belongs to one machine.
+    boolean isOwnAddress() {
+        return is(MachineField.ADDRESS) || is(MachineField.BMC_ADDRESS);
+    }
+
+    /// Of the link, power supply or switch of a bond; 0 for other columns.
+    int index() {
+        return column.map(MachineColumn::index).orElse(0);
+    }
+
+    boolean isBond() {
+        return is(MachineField.SWITCH) && equals(bond(index()));
     }
 
     boolean isSameColumn(Target other) {

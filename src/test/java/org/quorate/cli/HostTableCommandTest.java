@@ -65,6 +65,19 @@ class HostTableCommandTest {
         return imported(table.getBytes(UTF_8), options);
     }
 
+    @Test
+    void aGuessedColumnIsStatedUntilAnOptionSettlesIt() throws IOException {
+        String withBmc = "Name,Function,Mgmt IP,iLO IP\nk1,cluster node,192.0.2.1,192.0.2.9\n";
+
+        assertThat(imported("Name,Role,Mgmt IP\nk1,cluster node,192.0.2.1\n").err())
+                .contains("Mgmt IP is ignored, because", "--column \"Mgmt IP=address-0\" or --column \"Mgmt IP=bmc-address\"")
+                .doesNotContain("Ignored columns");
+        assertThat(imported(withBmc).err()).contains("Mgmt IP is read as the address that the cluster uses",
+                "--column \"Mgmt IP=ignore\"", "Function is read as \"Role\".");
+        assertThat(imported(withBmc, "--column", "Mgmt IP=address-0", "--verbose").err()).doesNotContain("Mgmt IP is read")
+                .contains("Imported columns: Name=name, Function=role, Mgmt IP=address-0, iLO IP=bmc-address.");
+    }
+
     private static String exported(Path design) {
         return Answer.to("export", design.toString(), "--format", "csv").out();
     }

@@ -150,10 +150,23 @@ class RelationsTest {
     }
 
     @Test
+    void aDashGivesEachPairItsOwnNameAndPartner() throws Exception {
+        SheetImport twoPairs = imported(HOSTS, "Pairs~Pair;Node A;Node B~cad1-2;n1..2;n3-n4");
+        SheetImport onePair = imported("Hosts~Host;Role;Pair~n1..2;Remote node;n1-2");
+
+        assertThat(pairs(twoPairs)).contains("n1+n3", "n2+n4");
+        assertThat(messages(twoPairs)).isEmpty();
+        assertThat(pairs(onePair)).isEqualTo("n1+n2");
+        assertThat(messages(onePair)).isEmpty();
+    }
+
+    @Test
     void whatIsNotStoredIsMentioned() throws Exception {
         assertThat(messages(imported(HOSTS, "Pairs~Active;Standby~n1;n2~n3;n4"))).singleElement().asString()
                 .startsWith("Active and Standby only name the nodes");
         assertThat(messages(imported("Hosts~Host;IP;Uplink A;Uplink B~a;192.0.2.1/24;t1 Eth1/1;t2 Eth1/1"))).containsExactly(
+                "Uplink B is read as a further switch of a bond, on the network of link 0. "
+                        + "For a separate link, add a column Ring1 IP, or map this column to switch-1.",
                 "IP \"192.0.2.1/24\" is imported without its prefix length.",
                 "Uplink A \"t1 Eth1/1\" is imported without the port of the switch.",
                 "Uplink B \"t2 Eth1/1\" is imported without the port of the switch.");

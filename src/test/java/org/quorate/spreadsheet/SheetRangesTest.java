@@ -61,6 +61,25 @@ class SheetRangesTest {
                 .isEqualTo(problem == null ? "" : problem);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            IP  | k1..2;192.0.2.25              | host k1; host k2                       | ERROR .*such as 192.0.2.25..26.
+            iLO | k1..2;192.0.2.25/26           | host k1; host k2                       | ERROR .*such as 192.0.2.25..26.
+            iLO | k1..2;bmc.example.com         | host k1; host k2                       | ERROR .*its own address.*
+            IP  | k1..2;DHCP                    | host k1; host k2                       | WARNING .*is not an address.*
+            iLO | k1..2;192.0.2.31, .33         | host k1 192.0.2.31; host k2 192.0.2.33 | ''
+            IP  | k1..3;192.0.2.31, .33         | host k1; host k2; host k3              | ERROR .*its own address.*
+            IP  | k1;192.0.2.1~k2;192.0.2.1     | host k1 192.0.2.1; host k2 192.0.2.1   | WARNING k2 has the same address as k1.
+            iLO | k1..2;192.0.2.1..2~k3;192.0.2.2 | host k1 192.0.2.1; .* k3 192.0.2.2   | WARNING k3 has the same BMC address as k2.*
+            """)
+    void anAddressBelongsToOneMachine(String header, String rows, String machines, String problem) throws Exception {
+        SheetImport result = Imports.of("Host;" + header + "\n" + rows.replace('~', '\n'));
+
+        assertThat(Imports.machines(result)).matches(machines);
+        assertThat(result.problems().stream().map(each -> each.severity() + " " + each.message()).collect(Collectors.joining("\n")))
+                .matches(problem);
+    }
+
     @Test
     void anExistingNameIsNoRange() throws Exception {
         Design design = DesignText.parse("design", """

@@ -22,6 +22,7 @@ import org.quorate.app.widget.control.WrappedCell;
 import org.quorate.compose.hosts.CellValues;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.spreadsheet.ColumnGuess;
 import org.quorate.spreadsheet.RowPreview;
 import org.quorate.spreadsheet.Sheet;
 import org.quorate.spreadsheet.SheetImport;
@@ -89,6 +90,7 @@ final class PreviewList extends VBox {
         return rows.getItems().stream().map(RowPreview::row).filter(row -> row.proposed() || row.kind().isPresent());
     }
 
+    /// Lists what is ignored, and the columns whose meaning is a guess.
     private static List<Note> ignored(List<TableChoices> tables) {
         List<Note> ignored = new ArrayList<>();
         for (TableChoices table : tables) {
@@ -96,6 +98,11 @@ final class PreviewList extends VBox {
             if (table.included() && table.mapping().hasNames() && !titles.isEmpty()) {
                 String of = tables.size() > 1 ? " of " + SheetSelection.name(table, tables) : "";
                 ignored.add(new Note(Severity.INFO, "Ignored columns%s: %s.".formatted(of, Names.first(titles, LISTED))));
+            }
+        }
+        for (TableChoices table : tables.stream().filter(TableChoices::included).toList()) {
+            for (ColumnGuess guess : ColumnGuess.in(table.mapping())) {
+                ignored.add(new Note(Severity.INFO, guess.statement() + " To change that, choose another meaning for the column."));
             }
         }
         List<String> sheets = SheetSelection.ignored(tables);

@@ -69,6 +69,9 @@ final class MachineWriter {
         // The addresses of nodes decide which other VMs are on their links.
         accepted.entrySet().stream().sorted(Comparator.comparing(row -> row.getValue().isVmWithoutNode()))
                 .forEach(row -> writeValues(row.getKey(), row.getValue()));
+        if (source == Source.FILE) {
+            warnOfSharedAddresses();
+        }
         accepted.forEach((index, row) -> omitEmptyQuorumHost(rows.get(index), row));
         places.finish();
         OutletFencing fencing = new OutletFencing(inventory);
@@ -84,6 +87,19 @@ final class MachineWriter {
     private void writeValues(int index, MachineRow row) {
         rows.get(index).values().keySet().stream().filter(column -> !column.equals(NAME) && !column.equals(ROLE)).sorted(ORDER)
                 .forEach(column -> attempt(index, column, () -> write(index, row, column)));
+    }
+
+    /// The Table view marks such cells itself.
+    private void warnOfSharedAddresses() {
+        List<MachineColumn> columns = rows.stream().flatMap(row -> row.values().keySet().stream())
+                .filter(column -> column.field() == MachineField.ADDRESS || column.field() == MachineField.BMC_ADDRESS)
+                .distinct().sorted(ORDER).toList();
+        Conflicts conflicts = new Conflicts(List.copyOf(accepted.values()), columns);
+        accepted.forEach((index, row) -> {
+            for (MachineColumn column : columns) {
+                conflicts.of(row, column).ifPresent(conflict -> warnings.add(new Warning(index, conflict)));
+            }
+        });
     }
 
     private void attempt(int index, MachineColumn column, Runnable writing) {
@@ -128,6 +144,10 @@ final class MachineWriter {
 
     private void write(int index, MachineRow row, MachineColumn column) {
         String text = rows.get(index).values().getOrDefault(column, "");
+        if (rows.get(index).bonded().contains(column)) {
+            CellValues.text(text).ifPresent(name -> network.bondSwitch(row, column.index(), name));
+            return;
+        }
         Optional<MachineRow> old = rows.get(index).target().map(id -> new MachineRow(before, kind, id));
         Optional<String> lock = row.lock(column);
         if (text.equals(old.map(each -> each.text(column)).orElse("")) && (text.isEmpty() || lock.isPresent())) {

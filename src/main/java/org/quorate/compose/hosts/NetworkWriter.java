@@ -19,6 +19,7 @@ import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
@@ -36,6 +37,8 @@ final class NetworkWriter {
     private final Inventory inventory;
     /// The machines whose ports or addresses were written.
     private final Set<ElementId> changed = new HashSet<>();
+    /// The networks on which a machine has received a bond.
+    private final Set<ElementId> withBonds = new HashSet<>();
     private final Lazy<Optional<Primitive>> firstBmcDevice;
     private final Lazy<ElementId> management;
     private final VmNetworks vmNetworks;
@@ -103,6 +106,48 @@ final class NetworkWriter {
 
     void linkSwitch(MachineRow row, int link, Optional<String> name) {
         changePort(row, link, port -> plugged(port, name));
+    }
+
+    /// Plugs a further port on the network of link 0 into a switch. Only the first port of a bond has the address.
+    ///
+    /// @param position among the ports of the bond
+    void bondSwitch(MachineRow row, int position, String name) {
+        Port first = row.port(0).filter(port -> port.through().isPresent()).orElse(null);
+        if (first == null) {
+            linkSwitch(row, 0, Optional.of(name));
+            return;
+        }
+        Machine machine = row.provideMachine();
+        List<Port> ports = new ArrayList<>(machine.ports());
+        List<Port> bond = ports.stream().filter(port -> port.network().equals(first.network())).toList();
+        Port added = plugged(new Port(first.network(), Optional.empty(), Optional.empty()), Optional.of(name));
+        if (bond.stream().anyMatch(port -> port.through().equals(added.through()))) {
+            return;
+        }
+        if (position < bond.size()) {
+            Port old = bond.get(position);
+            ports.set(ports.lastIndexOf(old), new Port(old.network(), added.through(), old.address()));
+        } else {
+            ports.add(added);
+        }
+        inventory.put(machine.withPorts(ports));
+        withBonds.add(first.network());
+    }
+
+    /// A network counts as bonded only if every host on it has two switches.
+    private void markBonded(Network network) {
+        List<List<Port>> bonds = inventory.all(Host.class).map(host -> portsOn(host, network)).filter(ports -> !ports.isEmpty()).toList();
+        if (!bonds.isEmpty() && bonds.stream().allMatch(NetworkWriter::hasSeveralSwitches)) {
+            inventory.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));
+        }
+    }
+
+    private static List<Port> portsOn(Host host, Network network) {
+        return host.ports().stream().filter(port -> port.network().equals(network.id())).toList();
+    }
+
+    private static boolean hasSeveralSwitches(List<Port> ports) {
+        return ports.stream().flatMap(port -> port.through().stream()).distinct().count() > 1;
     }
 
     private void changePort(MachineRow row, int link, UnaryOperator<Port> change) {
@@ -183,6 +228,7 @@ final class NetworkWriter {
             users.stream().filter(row -> row.address(link).isPresent() && row.port(link).isEmpty())
                     .filter(_ -> LinkNetworks.find(inventory, link).isPresent()).forEach(row -> addPort(row, link));
         }
+        inventory.all(Network.class).filter(network -> withBonds.contains(network.id())).toList().forEach(this::markBonded);
         return assigned;
     }
 
