@@ -360,10 +360,11 @@ public final class ChangeScript {
             refuseValuesByHand();
             boolean staysInMaintenance = after.topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
             String endMaintenance = "pcs property set maintenance-mode=";
-            ifStopped("Not finished. To start the cluster again, run:  " + start.allNodes()
-                    + (staysInMaintenance ? "" : "; " + endMaintenance));
+            String restart = "Not finished. To start the cluster again, run:  " + start.allNodes();
+            ifStopped(restart + (staysInMaintenance ? "" : "; " + endMaintenance));
             if (!staysInMaintenance) {
                 text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
+                text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");
             }
             text.inside(List.of("pcs property set maintenance-mode=true", "pcs cluster stop --all"));
             commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));

@@ -368,6 +368,20 @@ class ChangeScriptTest {
     }
 
     @Test
+    void theAdviceAfterAnInterruptedOutageKeepsTheOperatorsMaintenanceMode() throws IOException {
+        String script =
+                ChangeScript.of(fenced(2).design(), fenced(2).quorum("wait_for_all", "0").design(), List.of(), ExportOptions.DEFAULT)
+                        .text().replace("=/etc/corosync/", "=" + folder + "/");
+
+        Outcome outcome = ClusterOnAFile.of(folder, fenced(2).design(), script).run("""
+                touch corosync.conf; live property set maintenance-mode=true
+                pcs() { [[ $2 != stop ]] && command pcs "$@"; }; export -f pcs
+                bash change.bash outage""");
+
+        assertThat(outcome.said()).contains("To start the cluster again").doesNotContain("maintenance-mode=");
+    }
+
+    @Test
     void namesStayTextAndNothingRunsUnasked() throws IOException {
         Design odd = GuardedScriptTest.hostile();
         Design none = Designs.cluster().named("lab").nodes(2).links(1).design();
