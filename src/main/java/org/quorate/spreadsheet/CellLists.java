@@ -156,6 +156,7 @@ final class CellLists {
         if (field.isPerSupply() || field.isPerLink()) {
             return "give each %s its own column.".formatted(field.isPerLink() ? "link" : "power supply");
         }
-        return field == MachineField.NAME ? "give each its own row." : "keep only one.";
+        return field == MachineField.NAME ? "give each its own row."
+                : "keep only one. In a row for several machines, write a range such as R1..R2.";
     }
 }

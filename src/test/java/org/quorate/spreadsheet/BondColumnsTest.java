@@ -70,6 +70,13 @@ class BondColumnsTest {
     }
 
     @Test
+    void aSpareHostWithOneCableLeavesTheNetworkBonded() throws Exception {
+        Design design = merged(Design.EMPTY, BONDED + "\nx;spare;192.0.2.3;s1;");
+
+        assertThat(design.topology().all(Network.class)).singleElement().matches(Network::bonded);
+    }
+
+    @Test
     void theSecondLinkOfTheDesignGetsTheSecondSwitch() throws Exception {
         Design design = merged(Design.EMPTY, "Name;Role;IP 1;IP 2\nk;Cluster node;192.0.2.1;198.51.100.1");
 

@@ -29,6 +29,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
 
 /// Writes addresses and switches to nodes, ports and BMC fence devices.
@@ -134,12 +135,18 @@ final class NetworkWriter {
         withBonds.add(first.network());
     }
 
-    /// A network counts as bonded only if every host on it has two switches.
+    /// A network counts as bonded only if every host on it has two switches. A host that runs no node or VM does not count.
     private void markBonded(Network network) {
-        List<List<Port>> bonds = inventory.all(Host.class).map(host -> portsOn(host, network)).filter(ports -> !ports.isEmpty()).toList();
+        List<List<Port>> bonds = inventory.all(Host.class).filter(this::isInUse).map(host -> portsOn(host, network))
+                .filter(ports -> !ports.isEmpty()).toList();
         if (!bonds.isEmpty() && bonds.stream().allMatch(NetworkWriter::hasSeveralSwitches)) {
             inventory.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));
         }
+    }
+
+    private boolean isInUse(Host host) {
+        return inventory.memberOn(host.id()).isPresent()
+                || inventory.all(VirtualMachine.class).anyMatch(vm -> vm.host().equals(Optional.of(host.id())));
     }
 
     private static List<Port> portsOn(Host host, Network network) {

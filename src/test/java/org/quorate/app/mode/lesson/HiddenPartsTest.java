@@ -14,8 +14,8 @@ class HiddenPartsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            problems       | problems export | panel-problems next-problem previous-problem overlay-findings export report view-goals
-            weak points    |                 | view-goals sweep-pairs what-if-mode fail-selection
+            problems       | problems export | panel-problems next-problem previous-problem overlay-findings export report view-goals add-goal
+            weak points    |                 | view-goals add-goal sweep-pairs what-if-mode fail-selection
             fencing matrix | fencing         | panel-fencing
             quorum         | quorum          | panel-quorum overlay-quorum
             """)
