@@ -14,10 +14,10 @@ class HiddenPartsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            problems       | problems export | panel-problems next-problem previous-problem overlay-findings export report view-goals add-goal
-            weak points    |                 | view-goals add-goal sweep-pairs what-if-mode fail-selection
-            fencing matrix | fencing         | panel-fencing
-            quorum         | quorum          | panel-quorum overlay-quorum
+            problems | problems export | panel-problems next-problem previous-problem overlay-findings export report view-goals add-goal
+            weak points | | view-goals add-goal sweep-pairs what-if-mode fail-selection
+            fencing matrix | fencing | panel-fencing
+            quorum | quorum | panel-quorum overlay-quorum
             """)
     void itHidesItsPanelsAndDisablesItsCommands(String word, String panels, String commands) {
         Lesson.Panel hidden = Stream.of(Lesson.Panel.values()).filter(panel -> panel.word().equals(word)).findFirst().orElseThrow();

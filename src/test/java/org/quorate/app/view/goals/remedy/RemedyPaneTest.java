@@ -91,7 +91,7 @@ class RemedyPaneTest {
             pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
             background.remove().run();
             assertThat(pane.lookupAll("#goal-fix-questions .label")).extracting(label -> ((Label) label).getText())
-                    .contains("storage witness");
+                    .contains("switches");
             fire(pane, "#goal-fix-preview");
             assertThat(previewed).extracting(Edit::label).singleElement().asString().contains("witness to gatehouse");
         });
