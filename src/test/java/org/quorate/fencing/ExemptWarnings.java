@@ -86,7 +86,7 @@ final class ExemptWarnings {
         // The user has confined a new service to one node.
         exempt("RES-28", NO_CASE, "WEB_SERVER");
         // The user has chosen a preferred node, to which the service fails back.
-        exempt("RES-42", "failback", "WEB_SERVER", "LOCATION");
+        exempt("RES-42", "failback", "LOCATION");
         // The user has chosen watchdog fencing for two nodes, which the dialog does not propose.
         exempt("FEN-42", "beside-devices", WATCHDOG_LEVEL);
     }
