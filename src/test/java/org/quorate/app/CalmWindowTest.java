@@ -84,6 +84,7 @@ class CalmWindowTest {
         assertThat(model.seen().boxes()).allMatch(box -> model.shows(box.bounds()));
         assertThat(model.shown().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host2")));
         window.run(Command.WHAT_IF_MODE);
+        Frames.pass();
         assertThat(view(window).getFirst()).isEqualTo(zoom);
         assertThat(model.shown().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host1")));
     }
