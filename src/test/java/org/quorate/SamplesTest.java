@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -25,6 +26,8 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
+import org.quorate.model.TypicalTimes;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -46,10 +49,18 @@ class SamplesTest {
         return Path.of("samples", template.name() + ".yaml");
     }
 
+    /// A template cannot know how long a user's database needs to start. The two-node sample states a time, as its owner would.
+    private static Design withDatabaseTime(Design design) {
+        TypicalTimes times = new TypicalTimes(Optional.of(15), Optional.empty(), Optional.empty());
+        List<Primitive> timed = design.topology().all(Primitive.class).filter(resource -> resource.name().equals("db1"))
+                .map(database -> database.withTimes(times)).toList();
+        return design.withTopology(design.topology().withElements(design.topology().elements().with(timed)));
+    }
+
     @ParameterizedTest
     @MethodSource("templates")
     void aSampleIsWhatItsTemplateMakes(Template template) throws IOException {
-        String text = DesignText.print(template.create(Map.of(), Distributions.defaults("debian-12")), FOR_EDITORS);
+        String text = DesignText.print(withDatabaseTime(template.create(Map.of(), Distributions.defaults("debian-12"))), FOR_EDITORS);
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(file(template).getParent());
             Files.writeString(file(template), text);

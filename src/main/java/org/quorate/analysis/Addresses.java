@@ -47,7 +47,12 @@ public final class Addresses {
 
     /// The same for a text that is used as it is: without blanks around it or the length of a network.
     public static boolean isHost(String address) {
-        return IpAddress.parse(address).isPresent() || (NAME.matcher(address).matches() && !DIGITS.matcher(address).matches());
+        return IpAddress.parse(address).isPresent() || (NAME.matcher(address).matches() && !looksNumeric(address));
+    }
+
+    /// Whether a text has only digits, dots and dashes, so that it cannot be meant as a name.
+    public static boolean looksNumeric(String text) {
+        return DIGITS.matcher(text).matches();
     }
 
     public static Optional<IpAddress> parsed(String text) {

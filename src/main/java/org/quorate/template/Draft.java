@@ -38,7 +38,6 @@ import org.quorate.model.Score;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
-import org.quorate.model.TypicalTimes;
 
 /// A design in the making: the cluster's side of it. What is put here is put in the order in which the CIB has it.
 final class Draft {
@@ -146,11 +145,6 @@ final class Draft {
     void service(String name, String agent, Map<String, String> parameters) {
         add(new Primitive(resource(name), name, AgentName.parse(agent), Optional.empty(), set(parameters), List.of(), List.of(),
                 AdvisedOperations.of(AgentName.parse(agent)), Optional.empty(), Optional.empty(), Foreign.NONE));
-    }
-
-    void startsIn(String name, int seconds) {
-        Primitive service = find(resource(name), Primitive.class);
-        elements.set(elements.indexOf(service), service.withTimes(new TypicalTimes(Optional.of(seconds), Optional.empty(), Optional.empty())));
     }
 
     static List<NvSet> set(Map<String, String> values) {

@@ -60,9 +60,6 @@ final class TwoNodes implements Template {
                     "directory", "/srv/db" + i, "fstype", "xfs"));
             draft.service("ip-db" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", networks.serviceAddress(100 + i), "cidr_netmask", "24"));
             draft.service("db" + i, "ocf:heartbeat:pgsql", Ordered.of("pgdata", "/srv/db" + i + "/data", "pgport", Integer.toString(5431 + i)));
-            if (isCurrent) {
-                draft.startsIn("db" + i, 15);
-            }
             draft.group("shop" + i, "fs-db" + i, "ip-db" + i, "db" + i);
         }
         if (defaults.distribution().isPresent()) {

@@ -21,6 +21,11 @@ class SheetRangesTest {
         return result.design().topology().all(Host.class).map(Host::name).toList();
     }
 
+    @Test
+    void aListOfRacksInARangeRowSuggestsARange() throws Exception {
+        assertThat(Imports.of("Host;Rack\nn1..n2;R1/R2").problems()).singleElement().asString().contains("R1..R2");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             src/test/resources/cases/upstream/dash-range.csv   | node01 node02 node03

@@ -74,9 +74,9 @@ public class ShippedGoalsTest {
     }
 
     @Test
-    void theTemplateStatesTheTimeOfItsDatabase() {
+    void theTimeOfTheDatabaseStaysUnknown() {
         GoalMatrix matrix = assertGoalsHold(new TwoNodes().create(Map.of()));
-        assertThat(matrix.cell("shop1", FailureKind.RACK).orElseThrow().verdict()).contains(GoalVerdict.MET);
+        assertThat(matrix.cell("shop1", FailureKind.RACK).orElseThrow().verdict()).contains(GoalVerdict.UNKNOWN);
     }
 
     @Test

@@ -49,7 +49,7 @@ final class Nod13AddressesAreReadable implements Rule {
         // These texts can also be URLs or lists, so only those that are meant as an IP address are judged.
         Stream<Use> peers = facts.topology().elements().stream()
                 .flatMap(element -> peerAddresses(element).map(address -> new Use(element, address, true)))
-                .filter(use -> use.address().matches("[0-9.-]+"));
+                .filter(use -> Addresses.looksNumeric(use.address()));
         // the same slip shows on a machine and on the node that it runs
         return Stream.of(cluster, machines, services, peers).flatMap(uses -> uses)
                 .filter(use -> !use.address().isEmpty() && PaddedAddress.parse(use.address()).isEmpty())
