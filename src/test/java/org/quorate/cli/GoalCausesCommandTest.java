@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.output.Display;
 
 /// Tests that `check` names the real cause of a finding, and gives advice that fits it.
 class GoalCausesCommandTest {
@@ -87,5 +88,13 @@ class GoalCausesCommandTest {
                 .doesNotContain("Allow fence-cloud");
         assertThat(fixed.err()).doesNotContain("OPS-17", "Allow fence-cloud");
         assertThat(fixed.out()).contains("loc-health", "-1000000");
+    }
+
+    @Test
+    void severalSlowFenceDevicesAreNamedWithoutTheirTimes() throws IOException {
+        String design = Files.readString(Path.of("samples/three-nodes-by-hand.yaml")).replaceAll("within: \\d+", "within: 100");
+
+        assertThat(Answer.shown(Display.PLAIN, design, "check", "-").out().replaceAll("\\s+", " "))
+                .contains("it waits for fence-backup (fence_ipmilan), fence-pdu-a3").doesNotContain("at worst;");
     }
 }

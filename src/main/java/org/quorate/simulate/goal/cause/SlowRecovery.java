@@ -29,14 +29,14 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
             String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
             boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
             String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
-            String detail = failedDevices(step).map(devices -> "; %s: %s".formatted(devices, step.origin())).orElse("");
+            String detail = failedDevices(step).map("; "::concat).orElse("");
             chain.add(name, "is the longest step and takes %d s%s".formatted(seconds, detail), step.elements().stream().findFirst());
             return chain.end(Kind.TIME, List.of(step.kind().name()),
                     Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail));
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
     }
 
-    /// Names the devices if a step is a fencing that fails.
+    /// Names the devices if a step is a fencing that fails. The times of several devices are too long for one sentence.
     private Optional<String> failedDevices(TimelineStep step) {
         if (step.kind() != TimelineStep.Kind.FENCING || step.ending() != TimelineStep.Ending.IN_VAIN) {
             return Optional.empty();
@@ -44,7 +44,11 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
         List<String> devices = outcome.fenced().stream().filter(fencing -> step.elements().contains(fencing.element()))
                 .flatMap(fencing -> fencing.attempts().stream()).flatMap(attempt -> attempt.devices().stream()).distinct()
                 .map(name -> facts.fencing().device(name).map(SlowRecovery::withAgent).orElse(name)).toList();
-        return devices.isEmpty() ? Optional.empty() : Optional.of(listed(devices));
+        return switch (devices.size()) {
+            case 0 -> Optional.empty();
+            case 1 -> Optional.of(devices.getFirst() + ": " + step.origin());
+            default -> Optional.of("it waits for " + listed(devices));
+        };
     }
 
     private static String withAgent(FenceDevice device) {
