@@ -130,6 +130,14 @@ add_lab_user() {
     apt-cache show pacemaker-remote > /dev/null 2>&1 || apt-get update -qq
 }
 
+# Tests start Python thousands of times. A version manager's wrapper makes each start several times slower than that of Debian's Python.
+prefer_system_python() {
+    local folder=$PWD/target/system-python
+    mkdir -p "$folder"
+    ln -sf /usr/bin/python3 "$folder/python3"
+    PATH=$folder:$PATH
+}
+
 require_tools() {
     local tool
     for tool in "${tools[@]}"; do
@@ -137,6 +145,7 @@ require_tools() {
             { echo "missing: $tool" >&2; exit 1; }
     done
     export PATH=$PATH:/usr/sbin:/sbin
+    prefer_system_python
 }
 
 # The test classes that took longest, from the reports of all runs since these were last deleted.
