@@ -300,7 +300,7 @@ class ScriptsOnAClusterTest {
     @Test
     @Order(15)
     void whileWhatIsRemovedStops() {
-        assertStopped(script("to continue: =>remove", "to be removed have stopped=>^C"), CTRL_C, "Run the script again to finish");
+        assertStopped(script("to continue: =>remove", "to be removed have stopped=>^C"), CTRL_C, "To finish, run the script again");
         assertThat(cluster.run("pine1", ENVIRONMENT, "bash", "/root/build.bash", "--phase", "verify").said())
                 .contains("An earlier run did not finish");
 
@@ -318,6 +318,6 @@ class ScriptsOnAClusterTest {
         write(larger().design());
 
         assertStopped(script("to continue: =>remove", "to be removed have stopped=>!crm_resource -r web --meta -p priority -v 7"), 1,
-                "Changed outside this script since the plan: resource web.", "Run the script again to finish");
+                "Changed outside this script since the plan: resource web.", "To finish, run the script again");
     }
 }
