@@ -84,8 +84,8 @@ final class FencingLaws {
                 .map(way -> way.cells().stream().map(FencingMatrix.Cell::device).toList()).toList();
     }
 
-    /// A fix may change a level that its finding names, or one that cannot work. A watchdog level may get a higher index, and so may
-    /// the levels behind a new kdump level.
+    /// A fix may change a level that its finding names. A fix or suggestion may repair a level that cannot work. A watchdog level may
+    /// get a higher index, and so may the levels behind a new kdump level.
     private List<String> changedLevels(OfferedChange change, Facts after) {
         Set<FencingLevel> failing = before.fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .filter(way -> !way.verdict().isPossible()).flatMap(way -> way.level().stream()).collect(Collectors.toSet());

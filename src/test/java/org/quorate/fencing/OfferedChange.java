@@ -38,7 +38,7 @@ import org.quorate.simulate.whatif.placement.Engine;
 /// A fix, suggestion or adding action that Quorate offers for a design.
 ///
 /// @param source the rule of a fix, the palette item, or the kind of action
-/// @param subjects the objects of the finding that a fix is for
+/// @param subjects the objects of the finding that a fix is for, or the object whose failure a suggestion is for
 record OfferedChange(String source, String label, List<ElementId> subjects, Edit edit) {
 
     static final Checker CHECKER = new Checker(Rules.standard());
@@ -73,7 +73,8 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
             if (design.topology().find(part.element()).filter(element -> kinds.add(element.getClass())).isPresent()) {
                 List<List<Event>> events = List.of(List.of(new Event.Fail(part)));
                 new Advisor(CHECKER, design, facts).forScenario(events).advice().stream().limit(1)
-                        .forEach(advice -> changes.add(of("suggestion", advice.edit())));
+                        .forEach(advice -> changes
+                                .add(new OfferedChange("suggestion", advice.edit().label(), List.of(part.element()), advice.edit())));
             }
         }
         return changes;
