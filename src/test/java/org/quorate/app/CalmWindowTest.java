@@ -40,6 +40,7 @@ class CalmWindowTest {
     @Test
     void panelsAndLegendsKeepTheDrawingInViewAndLeaveAZoomedOneAlone(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         List<Double> opened = view(window);
         CanvasModel model = canvas(window).model();
         double width = canvas(window).getWidth();
@@ -63,6 +64,7 @@ class CalmWindowTest {
     @Test
     void aNoteAppearsBelowTheDrawingAndMovesNothing(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         List<Double> opened = view(window);
         window.select(ElementId.of("node1"));
         window.run(Command.DELETE);
@@ -75,6 +77,8 @@ class CalmWindowTest {
     void whatIfKeepsTheWholeDesignInView(TestWindow window) throws Exception {
         Designs tall = Designs.cluster().hosts(3).fenceEach().resource("ip").location("ip", "node1", "200").location("ip", "node2", "100");
         window.open(tall.design().withDiagram(new Diagram(Map.of(Designs.id("host3"), Spot.at(0, 1200)))));
+        // The drawing grows when the first background results arrive.
+        window.settle();
         double zoom = view(window).getFirst();
         CanvasModel model = canvas(window).model();
 
@@ -165,6 +169,8 @@ class CalmWindowTest {
     @Test
     void aFixLinkShowsAPreviewAndChangesNothing(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(3).property("no-quorum-policy", "ignore").design());
+        window.settle();
+        // The drawing grows when the first background results arrive.
         window.settle();
         double zoom = view(window).getFirst();
         Frames.after(window.lookup((Hyperlink link) -> link.getText().contains("no-quorum-policy")).queryAs(Hyperlink.class)::fire);
