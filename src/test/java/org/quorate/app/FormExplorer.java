@@ -147,8 +147,12 @@ final class FormExplorer {
     /// A field that must not be empty gets its original text back, which may be a default that is not written.
     private void typing(TextInputControl field, String path, int depth, List<Step> steps) {
         String original = originalTexts.computeIfAbsent(path, _ -> field.getText());
-        steps.add(new Step(Phase.FILL, depth, general(path), " fill", () -> typeOneOf(FIRST, field, path)));
-        steps.add(new Step(Phase.CHANGE, depth, general(path), " change", () -> typeOneOf(SECOND, field, path)));
+        // The session, not the field, refuses a port that the host lacks.
+        boolean isHostPort = path.endsWith("/field-sharedPort");
+        List<String> first = isHostPort ? List.of("1") : FIRST;
+        List<String> second = isHostPort ? List.of("2") : SECOND;
+        steps.add(new Step(Phase.FILL, depth, general(path), " fill", () -> typeOneOf(first, field, path)));
+        steps.add(new Step(Phase.CHANGE, depth, general(path), " change", () -> typeOneOf(second, field, path)));
         if (field.getLength() > 0) {
             steps.add(new Step(Phase.TAKE_APART, depth, path, " empty", () -> {
                 emptying = true;
