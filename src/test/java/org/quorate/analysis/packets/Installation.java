@@ -129,14 +129,17 @@ final class Installation {
         port.through().or(() -> nearest).ifPresent(device -> lay(plug, owner.element(), device, port.network(), needs));
     }
 
-    /// Lays a cable to a switch or core, through the links of all sites between its ends.
+    /// Lays a cable to a switch or core, through the links of all sites between its ends. An uplink between two sites without a
+    /// link is a cable of its own. The sites are linked in a row.
     private void lay(Plug start, ElementId from, ElementId to, ElementId network, Set<Part> needs) {
         if (topology.find(to, Switch.class).filter(device -> !allows(device.networks(), network)).isPresent()) {
             return;
         }
         Plug end = start;
         int step = Integer.signum(site(to) - site(from));
-        for (int site = site(from); site != site(to); site += step) {
+        boolean isUplink = topology.find(from, Switch.class).isPresent();
+        boolean isOwnCable = isUplink && Math.abs(site(to) - site(from)) > 1;
+        for (int site = site(from); !isOwnCable && site != site(to); site += step) {
             end = cross(end, sites.get(site), sites.get(site + step), network);
         }
         Set<Part> all = new HashSet<>(needs);
