@@ -135,7 +135,7 @@ final class PathBuilder {
     }
 
     private Trip trip(boolean isRouted, boolean withinSites) {
-        return new Trip(siteOfSwitch(from).or(from.endpoint()::site), siteOfSwitch(to).or(to.endpoint()::site), isRouted, withinSites);
+        return new Trip(site(from), site(to), isRouted, withinSites);
     }
 
     private void addUplinks(SwitchGraph switches, ElementId network, Optional<ElementId> first, Optional<ElementId> last, Trip trip) {
@@ -193,8 +193,9 @@ final class PathBuilder {
         return end.attachment().flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device));
     }
 
+    /// Returns the site where the traffic of an end enters the network. Its own cable may have carried it there from another site.
     private Optional<ElementId> site(End end) {
-        return end.endpoint().site().or(() -> siteOfSwitch(end));
+        return siteOfSwitch(end).or(end.endpoint()::site);
     }
 
     private String pair(ElementId one, ElementId other) {

@@ -73,15 +73,32 @@ final class Installation {
     private void addNetwork(ElementId network) {
         for (int site = 0; site < sites.size(); site++) {
             Bridge core = bridge(Part.of(sites.get(site)), network);
-            if (site > 0) {
+            if (site > 0 && areLinked(site - 1, site)) {
                 lay(core.plug(), sites.get(site), sites.get(site - 1), network, Set.of());
             }
         }
-        topology.all(Switch.class).filter(device -> allows(device.networks(), network)).forEach(device -> {
-            for (ElementId next : device.uplinks().isEmpty() ? List.of(sites.get(site(device.id()))) : device.uplinks()) {
-                lay(bridge(Part.of(device.id()), network).bonded(), device.id(), next, network, Set.of());
-            }
-        });
+        topology.all(Switch.class).filter(device -> allows(device.networks(), network)).forEach(device -> addUplinks(device, network));
+    }
+
+    /// A cable to a site without a link has no direction, so a switch that lists only such a cable belongs to its site's core.
+    private void addUplinks(Switch device, ElementId network) {
+        Bridge own = bridge(Part.of(device.id()), network);
+        int site = site(device.id());
+        boolean hasUplink = false;
+        for (ElementId next : device.uplinks()) {
+            boolean isUplink = areLinked(site, site(next));
+            lay(isUplink ? own.bonded() : own.plug(), device.id(), next, network, Set.of());
+            hasUplink |= isUplink;
+        }
+        if (!hasUplink) {
+            lay(own.bonded(), device.id(), sites.get(site), network, Set.of());
+        }
+    }
+
+    /// Whether two sites are the same, or a row of site links joins them. Only the last site can lack links.
+    private boolean areLinked(int one, int other) {
+        ElementId later = sites.get(Math.max(one, other));
+        return one == other || topology.all(SiteLink.class).anyMatch(link -> link.to().equals(later));
     }
 
     private void addHost(Host host) {
@@ -129,17 +146,15 @@ final class Installation {
         port.through().or(() -> nearest).ifPresent(device -> lay(plug, owner.element(), device, port.network(), needs));
     }
 
-    /// Lays a cable to a switch or core, through the links of all sites between its ends. An uplink between two sites without a
-    /// link is a cable of its own. The sites are linked in a row.
+    /// Lays a cable to a switch or core, through the links of all sites between its ends, if they have links.
     private void lay(Plug start, ElementId from, ElementId to, ElementId network, Set<Part> needs) {
         if (topology.find(to, Switch.class).filter(device -> !allows(device.networks(), network)).isPresent()) {
             return;
         }
         Plug end = start;
         int step = Integer.signum(site(to) - site(from));
-        boolean isUplink = topology.find(from, Switch.class).isPresent();
-        boolean isOwnCable = isUplink && Math.abs(site(to) - site(from)) > 1;
-        for (int site = site(from); !isOwnCable && site != site(to); site += step) {
+        boolean usesLinks = areLinked(site(from), site(to));
+        for (int site = site(from); usesLinks && site != site(to); site += step) {
             end = cross(end, sites.get(site), sites.get(site + step), network);
         }
         Set<Part> all = new HashSet<>(needs);

@@ -76,8 +76,8 @@ class PathsAgainstPacketsTest {
     @Test
     @Tag("realcluster")
     void aSample() throws Exception {
-        // In 52, a VM has a port on a network where its host has none.
-        compare(0, 1, 2, 3, 52);
+        // In 52, a VM has a port on a network where its host has none. In 191, a port's switch is in another site than its host.
+        compare(0, 1, 2, 3, 52, 191);
     }
 
     @Test
@@ -91,7 +91,7 @@ class PathsAgainstPacketsTest {
         Map<String, Long> errorsOfBrokenModels = new TreeMap<>();
         List<String> disagreements = new ArrayList<>();
         for (int seed : seeds) {
-            String design = RandomCabling.design(seed);
+            String design = RandomCabling.withoutRings(seed);
             Facts facts = read(design);
             Measurement measured = measure(facts, new Random(seed));
             List<Verdict> verdicts = measured.compareWith(facts);

@@ -24,6 +24,9 @@ public final class RandomCabling {
 
     private final Random random;
     private final int sites;
+    private final boolean mayHaveRings;
+    /// Whether one cable, and no site link, joins the last site to the others.
+    private final boolean isLastSiteCabled;
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
     private final List<Device> switches = new ArrayList<>();
     private final List<String> hosts = new ArrayList<>();
@@ -31,13 +34,23 @@ public final class RandomCabling {
     private final Map<String, Map<Integer, String>> addresses = new LinkedHashMap<>();
     private int lastAddress;
 
-    private RandomCabling(long seed) {
+    private RandomCabling(long seed, boolean mayHaveRings) {
         random = new Random(new SplittableRandom(seed).nextLong());
         sites = List.of(2, 3, 2, 3, 1).get(Math.floorMod(seed, 5));
+        this.mayHaveRings = mayHaveRings;
+        isLastSiteCabled = !mayHaveRings && sites > 1 && Math.floorMod(seed, 4) == 3;
     }
 
     public static String design(long seed) {
-        RandomCabling cabling = new RandomCabling(seed);
+        return write(new RandomCabling(seed, true));
+    }
+
+    /// Returns a design whose sites form no ring, so that bridges without a spanning tree can carry its traffic.
+    static String withoutRings(long seed) {
+        return write(new RandomCabling(seed, false));
+    }
+
+    private static String write(RandomCabling cabling) {
         cabling.addSites();
         cabling.addSwitches();
         cabling.addMachines();
@@ -54,7 +67,7 @@ public final class RandomCabling {
         for (int site = 0; site < sites; site++) {
             add("sites", "name: site" + site);
             add("racks", "name: rack%d, site: site%d".formatted(site, site));
-            int links = site == 0 ? 0 : random.nextInt(1, 3);
+            int links = site == 0 || isCabled(site) ? 0 : random.nextInt(1, 3);
             for (int link = 0; link < links; link++) {
                 add("siteLinks", "name: link%d-%d, from: site%d, to: site%d, networks: %s".formatted(site, link, site - 1, site,
                         names(chance(60) ? someNetworks() : List.of())));
@@ -76,12 +89,23 @@ public final class RandomCabling {
 
     /// Two uplinks lead to switches that are connected anyway, so that no spanning tree is needed.
     private List<String> uplinks(int site) {
+        if (isCabled(site) && switches.getLast().site() != site) {
+            return List.of(pick(switches).name());
+        }
         List<String> cores = switches.stream().filter(each -> each.site() == site && !each.hasUplinks()).map(Device::name).toList();
         if (cores.size() == 2 && chance(60)) {
             return cores;
         }
-        List<Device> earlier = switches.stream().filter(each -> each.site() == site || chance(15)).toList();
+        List<Device> earlier = switches.stream().filter(each -> each.site() == site || (chance(15) && mayJoin(site, each.site()))).toList();
         return earlier.isEmpty() || chance(50) ? List.of() : List.of(pick(earlier).name());
+    }
+
+    private boolean isCabled(int site) {
+        return isLastSiteCabled && site == sites - 1;
+    }
+
+    private boolean mayJoin(int site, int earlierSite) {
+        return mayHaveRings || (earlierSite == site - 1 && !isCabled(site));
     }
 
     private void addMachines() {
