@@ -283,6 +283,17 @@ class ArchitectureTest {
         }
     }
 
+    /// With a new seed in each run, a law fails by chance, in a change that has nothing to do with it.
+    @Test
+    void everyRandomLawHasASeed() throws IOException {
+        Pattern unseeded = Pattern.compile("(?m)^ *@Property\\b(?!.*(seed = |EXHAUSTIVE))");
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(unseeded.matcher(Files.readString(file)).find()).as(file.toString()).isFalse();
+            }
+        }
+    }
+
     @Test
     void editorsSpellNoFencingSetting() throws IOException {
         String setting = "\"(pcmk_host_(list|map)|pcmk_delay_(base|max)|stonith-watchdog-timeout|SBD_WATCHDOG_TIMEOUT|SBD_DELAY_START|stonith:\\w+)\"";

@@ -48,7 +48,7 @@ final class AlertReading {
         }, USUAL);
         return new Alert(reading.newId(Alert.class, name), name, Optional.ofNullable(alert.description), Objects.requireNonNull(alert.path),
                 select.map(present -> select(name, present)), sets.instanceAttributes(name, alert), sets.metaAttributes(name, alert), recipients,
-                select.map(present -> withOrder(foreign, alert, present)).orElse(foreign));
+                select.map(present -> withOrder(foreign, present)).orElse(foreign));
     }
 
     /// every kind at most once
@@ -80,14 +80,12 @@ final class AlertReading {
     }
 
     /// the kinds of events have no place of their own for their order, so it stands behind that of the alert's parts
-    private static Foreign withOrder(Foreign foreign, XmlAdministration.Alert alert, XmlAdministration.Select select) {
+    private static Foreign withOrder(Foreign foreign, XmlAdministration.Select select) {
         List<String> kinds = select.children(XmlObject.class).map(XmlObject::element).toList();
         if (kinds.equals(SELECTIONS.stream().filter(kinds::contains).toList())) {
             return foreign;
         }
-        List<String> order = foreign.order().isEmpty() ? alert.children(XmlObject.class).map(XmlObject::element).filter(USUAL::contains).toList()
-                : foreign.order();
-        return new Foreign(foreign.attributes(), foreign.elements(), Stream.concat(order.stream(), kinds.stream()).toList());
+        return new Foreign(foreign.attributes(), foreign.elements(), Stream.concat(foreign.order().stream(), kinds.stream()).toList());
     }
 
     private static boolean isPlain(XmlAdministration.Recipient recipient) {

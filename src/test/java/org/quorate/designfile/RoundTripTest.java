@@ -62,7 +62,7 @@ class RoundTripTest {
         return design.topology().elements().stream().filter(which).map(Element::id).toList();
     }
 
-    @Property
+    @Property(seed = "1")
     void any_text_survives(@ForAll @StringLength(max = 40) String text) throws UnusableFileException {
         assertThat(parsed(RandomDesign.named(text))).isEqualTo(RandomDesign.named(text));
     }

@@ -29,14 +29,14 @@ import org.quorate.model.Host;
 
 class PackingTest {
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void everythingStandsInsideWhatContainsIt(@ForAll("designs") Design design) {
         Arrangement arrangement = Layouts.pack(design);
         assertThat(arrangement.boxes()).filteredOn(placed -> !placed.parent().equals(BoxId.ROOT)).allSatisfy(placed ->
                 assertThat(arrangement.find(placed.parent()).orElseThrow().bounds().contains(placed.bounds())).as(placed.id().toString()).isTrue());
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void nothingOverlapsWhereverItWasPut(@ForAll("designs") Design design) {
         Arrangement arrangement = Layouts.pack(design);
         for (Placed parent : arrangement.boxes()) {
@@ -48,7 +48,7 @@ class PackingTest {
         }
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void aStoredPositionIsHonouredWhereThereIsRoom(@ForAll("designs") Design design) {
         Arrangement arrangement = Layouts.pack(design);
         List<Rect> taken = new ArrayList<>();

@@ -84,7 +84,8 @@ final class ResourceOutline {
                 new ArrayList<>(sets.instanceAndMeta(primitive.name(), primitive.instanceAttributes(), primitive.metaAttributes()));
         operations(primitive.name(), primitive.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(primitive.name(), primitive.utilization()));
-        return new XmlElement("primitive", attributes.map(), withOneOperationList(building.children(usual, primitive.foreign())));
+        return new XmlElement("primitive", attributes.map(),
+                withoutEmptyList(building.children(usual, primitive.foreign()), primitive.operationSet()));
     }
 
     private XmlElement template(Template template) {
@@ -94,15 +95,15 @@ final class ResourceOutline {
                 new ArrayList<>(sets.instanceAndMeta(template.name(), template.instanceAttributes(), template.metaAttributes()));
         operations(template.name(), template.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(template.name(), template.utilization()));
-        return new XmlElement("template", attributes.map(), withOneOperationList(building.children(usual, template.foreign())));
+        return new XmlElement("template", attributes.map(),
+                withoutEmptyList(building.children(usual, template.foreign()), template.operationSet()));
     }
 
     /// An imported `<operations/>` is preserved only until the resource gets an operation, because the schema allows one list.
-    private static List<XmlElement> withOneOperationList(List<XmlElement> children) {
-        Predicate<XmlElement> isList = child -> child.name().equals("operations");
-        Predicate<XmlElement> isEmpty = child -> child.attributes().isEmpty() && child.children().isEmpty();
-        return children.stream().anyMatch(isList.and(isEmpty.negate())) ? children.stream().filter(isList.and(isEmpty).negate()).toList()
-                : children;
+    private static List<XmlElement> withoutEmptyList(List<XmlElement> children, Operations operations) {
+        Predicate<XmlElement> isEmptyList =
+                child -> child.name().equals("operations") && child.attributes().isEmpty() && child.children().isEmpty();
+        return operations.isAbsent() ? children : children.stream().filter(isEmptyList.negate()).toList();
     }
 
     private static Building.Attributes agent(Building.Attributes attributes, AgentName agent) {

@@ -40,7 +40,7 @@ import org.quorate.model.Value;
 /// What a design says of a cluster survives being written as a CIB and read again, whatever the values are.
 class CibLawTest {
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void aDesignComesBackFromItsCib(@ForAll("clusters") List<Element> elements) throws UnusableFileException {
         Design design = Design.EMPTY.withTopology(Design.EMPTY.topology().withElements(Elements.of(elements)));
         String text = new CibExporter().export(design, ExportOptions.DEFAULT).text();

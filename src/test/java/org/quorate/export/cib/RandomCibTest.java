@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;
@@ -37,16 +38,26 @@ class RandomCibTest {
 
     private static final Pattern ID = Pattern.compile("<(?!resource_ref|obj_ref|role )[^<>]* id=\"([^\"]*)\"");
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void aCibComesBackAsItWas(@ForAll long seed, @ForAll boolean hostile) throws UnusableFileException {
-        String text = new RandomCib(seed, hostile).text();
-        Design design = read(text);
-        assertThat(PlainXml.difference(lines(text), lines(written(design).text()))).isEmpty();
-        Design fromFile = DesignText.parse("design.yaml", DesignText.print(design, Comments.NONE)).design();
-        assertThat(PlainXml.difference(lines(text), lines(written(fromFile).text()))).isEmpty();
+        assertRoundTrip(new RandomCib(seed, hostile).text());
     }
 
-    @Property(tries = 200)
+    @Test
+    void anAlertKeepsItsOrderAroundAPreservedRecipient() throws UnusableFileException {
+        assertRoundTrip(new RandomCib(-1834, true).text());
+    }
+
+    @Test
+    void anEmptyListOfOperationsStaysBesideASecondList() throws UnusableFileException {
+        assertRoundTrip("""
+                <cib validate-with="pacemaker-3.7" epoch="1"><configuration><crm_config/><nodes/><resources>
+                <primitive id="web" class="ocf" provider="heartbeat" type="Dummy">
+                <operations/><operations><op id="web-monitor" name="monitor" interval="10s"/></operations>
+                </primitive></resources><constraints/></configuration></cib>""");
+    }
+
+    @Property(tries = 200, seed = "1")
     void anEditTouchesItsObjectAlone(@ForAll long seed) throws UnusableFileException {
         Design design = read(new RandomCib(seed, false).text());
         Random random = new Random(seed);
@@ -66,6 +77,13 @@ class RandomCibTest {
         Set<String> fresh = new HashSet<>(ids);
         ids(before.text()).forEach(fresh::remove);
         assertThat(fresh).allMatch(id -> id.startsWith(object.name() + "-meta_attributes") || id.endsWith("-edited"));
+    }
+
+    private static void assertRoundTrip(String text) throws UnusableFileException {
+        Design design = read(text);
+        assertThat(PlainXml.difference(lines(text), lines(written(design).text()))).isEmpty();
+        Design fromFile = DesignText.parse("design.yaml", DesignText.print(design, Comments.NONE)).design();
+        assertThat(PlainXml.difference(lines(text), lines(written(fromFile).text()))).isEmpty();
     }
 
     private static ClusterElement edited(ClusterElement object) {

@@ -24,13 +24,13 @@ import org.quorate.model.edit.Edit;
 /// What an import of corosync.conf promises, for files as odd as corosync takes them.
 class CorosyncLawTest {
 
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "1")
     void anImportedFileIsWrittenAsItCame(@ForAll long seed) throws UnusableFileException {
         String text = conf(seed);
         assertThat(export(imported(text))).isEqualTo(text);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void theDesignFileKeepsTheFile(@ForAll long seed) throws UnusableFileException {
         String text = conf(seed);
         Design design = imported(text);
@@ -39,7 +39,7 @@ class CorosyncLawTest {
         assertThat(export(again)).isEqualTo(text);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void importingItAgainChangesNothing(@ForAll long seed, @ForAll long other) throws UnusableFileException {
         String text = conf(seed);
         Design design = imported(text);
@@ -49,7 +49,7 @@ class CorosyncLawTest {
         assertThat(export(after)).isEqualTo(changed);
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void aChangedOptionChangesItsLine(@ForAll long seed) throws UnusableFileException {
         Design design = imported(withToken(conf(seed)));
         Map<String, String> totem = design.topology().cluster().corosync().totem();
@@ -62,7 +62,7 @@ class CorosyncLawTest {
         assertThat(export(withTotem(withTotem(design, "token", "123456"), "token", totem.get("token")))).isEqualTo(export(design));
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void aRemovedOptionTakesOnlyItsLines(@ForAll long seed) throws UnusableFileException {
         Design design = imported(withToken(conf(seed)));
         Map<String, String> rest = new LinkedHashMap<>(design.topology().cluster().corosync().totem());
@@ -74,7 +74,7 @@ class CorosyncLawTest {
         assertThat(before).isNotEmpty().allMatch(line -> line.matches("\\s*token\\s*:.*"));
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void anAddedOptionAddsALine(@ForAll long seed) throws UnusableFileException {
         String text = withToken(conf(seed));
         Design design = imported(text);
@@ -84,7 +84,7 @@ class CorosyncLawTest {
         assertThat(again.topology().cluster().corosync().totem()).containsEntry("consensus", "4000");
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void aRemovedDeviceTakesItsSection(@ForAll long seed) throws UnusableFileException {
         Design design = imported(conf(seed) + "\nquorum {\n  device {\n    # far away\n    net {\n      host: q\n    }\n  }\n}\n");
         QuorumDevice device = design.topology().quorumDevice().orElseThrow();

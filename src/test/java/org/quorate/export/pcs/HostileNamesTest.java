@@ -116,7 +116,7 @@ class HostileNamesTest {
                 Optional.of(new TimeParts(Optional.empty(), Map.of("months", months))));
     }
 
-    @Property(tries = 40)
+    @Property(tries = 40, seed = "1")
     void bashHandsOnWhatWasPlanned(@ForAll("texts") List<String> texts) {
         RealTool.require("bash");
         Design design = design(Stream.generate(() -> texts).flatMap(List::stream).iterator());

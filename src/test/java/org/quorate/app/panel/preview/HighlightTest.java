@@ -26,7 +26,7 @@ class HighlightTest {
         assertThat(styled(Highlight.XML, "<nvpair id=\"x\"/>")).containsExactly("code-command:<nvpair", "code-option:id", "code-string:\"x\"", "code-command:/>");
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void nothingIsLost(@ForAll String text, @ForAll Highlight highlight) {
         assertThat(highlight.spans(text).stream().mapToInt(Highlight.Span::length).sum()).isEqualTo(text.length());
     }

@@ -42,17 +42,17 @@ class ShellQuotingTest {
         return Arbitraries.oneOf(hostile, any, known).list().ofMinSize(170).ofMaxSize(200);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void bashReadsBackExactlyTheSame(@ForAll("texts") List<String> texts) throws IOException {
         assertThat(readBack(texts.stream().map(ShellQuoting::word).collect(Collectors.joining(" ")))).isEqualTo(texts);
     }
 
-    @Property(tries = 30)
+    @Property(tries = 30, seed = "1")
     void bashReadsBackABlockExactlyTheSame(@ForAll("texts") List<String> texts) throws IOException {
         assertThat(readBack(texts.stream().map(ShellQuoting::block).collect(Collectors.joining(" ")))).isEqualTo(texts);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void aCommentStaysAComment(@ForAll("texts") List<String> texts) throws IOException {
         String comments = texts.stream().map(text -> "# " + ShellQuoting.comment(text)).collect(Collectors.joining("\n"));
 

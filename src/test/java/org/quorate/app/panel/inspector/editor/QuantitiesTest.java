@@ -31,7 +31,7 @@ class QuantitiesTest {
         assertThatIllegalArgumentException().isThrownBy(() -> Quantities.MEMORY.read().apply(text)).withMessageContaining("64 GiB");
     }
 
-    @Property
+    @Property(seed = "1")
     void whatIsShownIsReadAsTheSame(@ForAll @IntRange(min = 1, max = 100_000_000) int value) {
         assertThat(Quantities.MEMORY.read().apply(Quantities.MEMORY.write().apply(value))).isEqualTo(value);
         assertThat(Quantities.SECONDS.read().apply(Quantities.SECONDS.write().apply(value))).isEqualTo(value);

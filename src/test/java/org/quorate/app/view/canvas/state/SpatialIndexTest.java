@@ -12,7 +12,7 @@ import org.quorate.layout.Rect;
 
 class SpatialIndexTest {
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void finds_in_order_exactly_what_touches_the_area(
             @ForAll @Size(max = 60) List<@DoubleRange(min = -5000, max = 5000) Double> positions,
             @ForAll @DoubleRange(min = -6000, max = 6000) double x, @ForAll @DoubleRange(max = 9000) double extent) {
@@ -24,7 +24,7 @@ class SpatialIndexTest {
         assertThat(new SpatialIndex<>(things, rect -> rect).in(area)).isEqualTo(expected);
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void finds_what_contains_a_point(@ForAll @DoubleRange(min = -3000, max = 3000) double x, @ForAll @DoubleRange(min = -3000, max = 3000) double y) {
         List<Rect> things = List.of(new Rect(-3000, -3000, 6001, 6001), new Rect(0, 0, 100, 100), new Rect(500, -900, 40, 1800));
         assertThat(new SpatialIndex<>(things, rect -> rect).at(x, y)).isEqualTo(things.stream().filter(thing -> thing.contains(x, y)).toList());
