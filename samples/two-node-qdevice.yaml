@@ -17,7 +17,7 @@ design:
 
 intentions:
   survive: 1
-  failOver: 120
+  failOver: 150
 goals:
   - {survive: [crash, host, network, power, storage, rack]}
 

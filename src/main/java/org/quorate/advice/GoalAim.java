@@ -127,7 +127,7 @@ final class GoalAim implements Aim {
         for (GoalTrial trial : goal.within().isPresent() ? cell.trials() : List.<GoalTrial>of()) {
             Optional<Downtime> time = trial.effect().downtime();
             Optional<SpareTime> spare = time.map(each -> SpareTime.of(each, goal.within().orElseThrow()));
-            if (spare.filter(each -> each.seconds() >= 0 && (!each.isAmple() || time.orElseThrow().isPartial())).isPresent()) {
+            if (spare.filter(each -> each.seconds() >= 0 && (each.isTight() || time.orElseThrow().isPartial())).isPresent()) {
                 thin.add(new Promise.Recovery(new GoalMiss(cell.service(), cell.kind(), instant, trial, Optional.empty()),
                         spare.orElseThrow().seconds()));
             }

@@ -19,7 +19,8 @@ import org.quorate.model.Site;
 /// A cluster stretched over two near sites, with the quorum device at a third.
 final class TwoSites implements Template {
 
-    private static final Optional<Integer> DOWNTIME = Optional.of(180);
+    private static final Optional<Integer> DOWNTIME = Optional.of(210);
+    private static final Optional<Integer> LESSON_DOWNTIME = Optional.of(180);
 
     @Override
     public String name() {
@@ -125,6 +126,6 @@ final class TwoSites implements Template {
         scenarios(draft, counts.get("nodes"));
         return draft.design("stretched", new Info("A cluster across two sites", "", "1",
                 "The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(1), isCurrent ? Optional.empty() : DOWNTIME, false, true), sbd, networks.rings());
+                new Intentions(Optional.of(1), isCurrent ? Optional.empty() : LESSON_DOWNTIME, false, true), sbd, networks.rings());
     }
 }

@@ -169,7 +169,6 @@ class CalmWindowTest {
     @Test
     void aFixLinkShowsAPreviewAndChangesNothing(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(3).property("no-quorum-policy", "ignore").design());
-        window.settle();
         // The drawing grows when the first background results arrive.
         window.settle();
         double zoom = view(window).getFirst();

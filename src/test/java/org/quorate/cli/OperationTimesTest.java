@@ -78,9 +78,9 @@ class OperationTimesTest {
     }
 
     @Test
-    void aMarginBelowATenthIsReported() {
-        assertThat(goal(crashing(20, "times: {start: 11}")).get("tightMargin").asInt(-1)).isEqualTo(1);
-        assertThat(goal(crashing(20, "times: {start: 10}")).get("tightMargin").isNull()).isTrue();
+    void aMarginBelowAFifthIsReported() {
+        assertThat(goal(crashing(20, "times: {start: 9}")).get("tightMargin").asInt(-1)).isEqualTo(3);
+        assertThat(goal(crashing(20, "times: {start: 8}")).get("tightMargin").isNull()).isTrue();
         assertThat(goal(crashing(20, "times: {start: 15}")).get("tightMargin").isNull()).as("not met").isTrue();
     }
 

@@ -69,8 +69,17 @@ public class ShippedGoalsTest {
     /// `SamplesTest` shows that the samples are the templates' defaults.
     @ParameterizedTest
     @MethodSource("samples")
-    void aSampleMeetsItsGoals(Path sample) throws Exception {
-        assertGoalsHold(DesignFile.read(sample).design());
+    void aSampleMeetsItsGoalsWithTimeToSpare(Path sample) throws Exception {
+        for (GoalCell cell : assertGoalsHold(DesignFile.read(sample).design()).required()) {
+            assertThat(cell.tightMargin()).as(describe(cell)).isEmpty();
+        }
+    }
+
+    @Test
+    void theClusterWideLimitAlsoCoversAFailureThatHasAGoal() throws Exception {
+        GoalMatrix matrix = assertGoalsHold(DesignFile.read(Path.of("samples/two-node-qdevice.yaml")).design());
+        Downtime rack = matrix.cell("shop1", FailureKind.RACK).flatMap(GoalCell::worst).orElseThrow().effect().downtime().orElseThrow();
+        assertThat(matrix.timeBasis().orElseThrow()).contains("up to %d s".formatted(rack.seconds()));
     }
 
     @Test

@@ -111,7 +111,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return gap.filter(GoalGap::isCutShort).isPresent();
     }
 
-    /// Returns the time that the slowest recovery leaves, if the goal is met with less than a tenth of its limit to spare.
+    /// Returns the time that the slowest recovery leaves, if the goal is met with less than a fifth of its limit to spare.
     /// That includes a goal that is met under conditions, unless a part of the time is unknown.
     public Optional<SpareTime> tightMargin() {
         Optional<Integer> limit = requirement.flatMap(Requirement::within).filter(_ -> is(GoalVerdict.MET) || isConditional());

@@ -67,8 +67,12 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
 
     /// Returns a sentence with the typical and the worst time of the slowest recovery that has a time limit.
     public Optional<String> timeBasis() {
-        return cells.stream().filter(cell -> cell.requirement().flatMap(Requirement::within).isPresent())
-                .flatMap(cell -> cell.trials().stream()).flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
+        List<GoalCell> limited = cells.stream().filter(cell -> cell.requirement().flatMap(Requirement::within).isPresent()).toList();
+        // The limit of the intentions also applies to the cells that show a goal instead.
+        boolean limitsEveryFailover = limited.stream().anyMatch(cell -> !cell.requirement().orElseThrow().isGoal());
+        Stream<GoalTrial> trials =
+                Stream.concat(limited.stream().flatMap(cell -> cell.trials().stream()), limitsEveryFailover ? failovers() : Stream.empty());
+        return trials.flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
                 .map(time -> "Time limits apply to typical times (up to %d s%s), not to worst cases (up to %d s)."
                         .formatted(time.seconds(), time.isPartial() ? " + ?" : "", time.worstSeconds()));
     }

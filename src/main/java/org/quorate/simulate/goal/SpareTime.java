@@ -9,14 +9,10 @@ public record SpareTime(long seconds, int limit) {
         return new SpareTime(limit - downtime.seconds(), limit);
     }
 
-    /// Whether less than a tenth is left. Times are estimates, so the real recovery can then miss the goal.
+    /// Whether less than a fifth is left. The real recovery can then miss the goal: in the lab, it takes up to a quarter longer than
+    /// predicted, because fencing waits for the failing starts and monitors of its devices.
     public boolean isTight() {
-        return seconds * 10 < limit;
-    }
-
-    /// Whether a fifth is left. A fix aims at that, so that its result is well clear of being tight.
-    public boolean isAmple() {
-        return seconds * 5 >= limit;
+        return seconds * 5 < limit;
     }
 
     /// Returns a phrase such as `5 s to spare`.
