@@ -1,6 +1,7 @@
 package org.quorate.app.panel.inspector;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import javafx.scene.layout.Region;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.editor.Editor;
@@ -22,8 +23,7 @@ final class ElementForm<R extends Record> {
         this.form = form;
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
-        editor = RecordEditor.foldingEmpty(form).create(context.editing(ids),
-                change -> session.commit(ElementEdits.of(form, present(), change, session.design())));
+        editor = RecordEditor.foldingEmpty(form).create(context.editing(ids), this::commit);
         editor.node().getStyleClass().add("element-form");
         show();
     }
@@ -38,6 +38,13 @@ final class ElementForm<R extends Record> {
 
     void show() {
         editor.showAll(present());
+    }
+
+    /// If the session refuses the change, the fields show the design's values again.
+    private void commit(UnaryOperator<R> change) {
+        if (!session.commit(ElementEdits.of(form, present(), change, session.design()))) {
+            show();
+        }
     }
 
     private List<R> present() {

@@ -54,6 +54,20 @@ class InspectorPanelTest {
     }
 
     @Test
+    void aFieldShowsItsOldValueAfterTheSessionRefusesANewOne(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Host host = window.design().topology().all(Host.class).findFirst().orElseThrow();
+        window.select(host.id());
+        window.unfold("#field-sharedPort");
+        TextField sharedPort = window.lookup("#field-sharedPort .text-field").queryAs(TextField.class);
+
+        window.enter(sharedPort, "99");
+
+        assertThat(host(window, host.id())).isEqualTo(host);
+        assertThat(sharedPort.getText()).isEmpty();
+    }
+
+    @Test
     void theInspectorAndTheStatusBarNameTheSameVersions(TestWindow window) throws Exception {
         for (List<String> versions : List.of(List.of("2.0.5", "0.10"), List.of("3.0.1", "0.12"))) {
             window.open(Designs.cluster().nodes(3).property("dc-version", versions.getFirst()).design());
