@@ -17,7 +17,8 @@ import org.quorate.model.Sbd;
 /// Cluster nodes in racks of their own, remote nodes beside them, guest nodes with a service in each.
 final class RemotesAndGuests implements Template {
 
-    private static final Optional<Integer> DOWNTIME = Optional.of(210);
+    /// If a rack fails, a failing monitor of its fence devices can delay a guest node by a minute more than predicted.
+    private static final Optional<Integer> DOWNTIME = Optional.of(240);
     /// The lesson edition keeps its fencing retries, and fences one node at a time.
     private static final Optional<Integer> LESSON_DOWNTIME = Optional.of(240);
     private static final String WATCHDOG_LIMIT = "Fencing level 3 of a remote node is safe only if the node is down or hangs. "
