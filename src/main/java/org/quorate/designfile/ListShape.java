@@ -63,16 +63,32 @@ record ListShape(List<Member> members, Set<String> same) {
         return ranges;
     }
 
-    /// The changed elements of ranges that one range no longer says.
+    /// The elements of ranges that one range no longer says, because they have changed or have left their places.
     Stream<ElementId> apart(List<Node> present, List<Node> wanted) {
         Set<Integer> joined = ranges(wanted, present, false).keySet();
-        Set<String> labels = wanted.stream().map(ShortForms::label).collect(Collectors.toSet());
+        List<String> order = wanted.stream().map(ShortForms::label).toList();
+        Set<String> labels = new HashSet<>(order);
         return IntStream.range(0, members.size()).filter(place -> members.get(place).isRange()).boxed().flatMap(place -> {
             List<ElementId> all = members.get(place).elements();
             long left = all.stream().filter(id -> labels.contains(id.value())).count();
             boolean isWhole = left == 0 || joined.contains(place) && (left > 1 || all.size() == 1);
-            return all.stream().filter(id -> !isWhole && !same.contains(id.value()));
+            Stream<ElementId> changed = all.stream().filter(id -> !isWhole && !same.contains(id.value()));
+            return Stream.concat(changed, separated(all, order).stream());
         });
+    }
+
+    /// Returns the unchanged elements of a range that no longer follow their unchanged predecessors.
+    ///
+    /// @param order the labels of the new list
+    private List<ElementId> separated(List<ElementId> range, List<String> order) {
+        List<ElementId> separated = new ArrayList<>();
+        for (int i = 1; i < range.size(); i++) {
+            List<String> pair = List.of(range.get(i - 1).value(), range.get(i).value());
+            if (same.containsAll(pair) && order.indexOf(pair.getLast()) != order.indexOf(pair.getFirst()) + 1) {
+                separated.add(range.get(i));
+            }
+        }
+        return separated;
     }
 
     /// As [#of], with `defaults: {}` before the new items at the end: they lack something that the defaults would give them.

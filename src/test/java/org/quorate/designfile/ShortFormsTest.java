@@ -259,6 +259,22 @@ class ShortFormsTest {
     }
 
     @Test
+    void aRangeKeepsItsCommentWhenItsMembersChangePlaces() throws UnusableFileException {
+        DesignText.Parsed parsed = DesignText.parse("x.yaml", """
+                quorate: 2
+                topology:
+                  hosts: [{name: n1..n2, # bought together
+                    cores: 4}, {name: spare}]
+                """);
+        Design swapped = design("quorate: 2\ntopology: {hosts: [{name: n2, cores: 4}, {name: n1, cores: 4}, {name: spare}]}");
+
+        String text = DesignText.write(swapped, parsed.comments());
+
+        assertThat(design(text)).isEqualTo(swapped);
+        assertThat(text).contains("# bought together");
+    }
+
+    @Test
     void anEditedMemberOfARangeIsWrittenOutWithTheOthers() throws UnusableFileException {
         String text = after(Edit.put("", host("node2").withController(Optional.empty())));
         assertThat(text).contains("- defaults: {cores: 16", "- name: node2\n", "# not yet", "nodes: [{node: node1..node3}]")
