@@ -66,25 +66,29 @@ record ListShape(List<Member> members, Set<String> same) {
     /// The elements of ranges that one range no longer says, because they have changed or have left their places.
     Stream<ElementId> apart(List<Node> present, List<Node> wanted) {
         Set<Integer> joined = ranges(wanted, present, false).keySet();
-        List<String> order = wanted.stream().map(ShortForms::label).toList();
-        Set<String> labels = new HashSet<>(order);
+        Map<String, Integer> positions = new HashMap<>();
+        for (int i = 0; i < wanted.size(); i++) {
+            positions.putIfAbsent(ShortForms.label(wanted.get(i)), i);
+        }
         return IntStream.range(0, members.size()).filter(place -> members.get(place).isRange()).boxed().flatMap(place -> {
             List<ElementId> all = members.get(place).elements();
-            long left = all.stream().filter(id -> labels.contains(id.value())).count();
+            long left = all.stream().filter(id -> positions.containsKey(id.value())).count();
             boolean isWhole = left == 0 || joined.contains(place) && (left > 1 || all.size() == 1);
             Stream<ElementId> changed = all.stream().filter(id -> !isWhole && !same.contains(id.value()));
-            return Stream.concat(changed, separated(all, order).stream());
+            return Stream.concat(changed, separated(all, positions).stream());
         });
     }
 
     /// Returns the unchanged elements of a range that no longer follow their unchanged predecessors.
     ///
-    /// @param order the labels of the new list
-    private List<ElementId> separated(List<ElementId> range, List<String> order) {
+    /// @param positions the position of each label in the new list
+    private List<ElementId> separated(List<ElementId> range, Map<String, Integer> positions) {
         List<ElementId> separated = new ArrayList<>();
         for (int i = 1; i < range.size(); i++) {
-            List<String> pair = List.of(range.get(i - 1).value(), range.get(i).value());
-            if (same.containsAll(pair) && order.indexOf(pair.getLast()) != order.indexOf(pair.getFirst()) + 1) {
+            String previous = range.get(i - 1).value();
+            String label = range.get(i).value();
+            boolean follows = positions.getOrDefault(label, -1) == positions.getOrDefault(previous, -1) + 1;
+            if (same.contains(previous) && same.contains(label) && !follows) {
                 separated.add(range.get(i));
             }
         }
