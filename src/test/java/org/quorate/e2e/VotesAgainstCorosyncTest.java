@@ -113,9 +113,10 @@ class VotesAgainstCorosyncTest {
         VoteState state = VoteState.down(rules);
         for (Partitioning event : course.events()) {
             Map<String, CorosyncHosts.Seen> seen = votes.after(event);
+            Map<String, CorosyncHosts.Seen> before = expected(state);
             state = state.next(event);
             Map<String, CorosyncHosts.Seen> expected = expected(state);
-            if (withDevice && !seen.equals(expected) && differsOnlyByRace(seen, expected)) {
+            if (withDevice && !seen.equals(expected) && differsOnlyByRace(seen, expected, before)) {
                 System.err.println(course.name() + ": ends after a race for the expected votes in " + event);
                 return Optional.empty();
             }
@@ -127,15 +128,17 @@ class VotesAgainstCorosyncTest {
         return Optional.empty();
     }
 
-    /// When nodes without quorum join, the first one that gets qnetd's vote can pass its expected votes on to the others.
+    /// When nodes without quorum join, the first one that gets qnetd's vote can pass its lower expected votes on to the others.
     /// Which one that is varies between runs, as in seed 113. Each node must still have the predicted votes, and quorum.
-    private static boolean differsOnlyByRace(Map<String, CorosyncHosts.Seen> seen, Map<String, CorosyncHosts.Seen> expected) {
+    private static boolean differsOnlyByRace(Map<String, CorosyncHosts.Seen> seen, Map<String, CorosyncHosts.Seen> expected,
+            Map<String, CorosyncHosts.Seen> before) {
         for (Map.Entry<String, CorosyncHosts.Seen> node : expected.entrySet()) {
             CorosyncHosts.Seen predicted = node.getValue();
             CorosyncHosts.Seen real = seen.get(node.getKey());
+            boolean hadQuorum = before.containsKey(node.getKey()) && before.get(node.getKey()).quorate();
             boolean isThatOfAPeer = real != null && expected.containsValue(real) && real.members().equals(predicted.members())
-                    && real.total() == predicted.total() && real.quorate() && predicted.quorate();
-            if (!predicted.equals(real) && !isThatOfAPeer) {
+                    && real.expected() < predicted.expected() && real.total() == predicted.total() && real.quorate() && predicted.quorate();
+            if (!predicted.equals(real) && (hadQuorum || !isThatOfAPeer)) {
                 return false;
             }
         }
