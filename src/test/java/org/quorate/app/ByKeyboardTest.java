@@ -63,7 +63,9 @@ class ByKeyboardTest {
         window.dialogs().willChoose(script);
         window.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.E);
         Frames.until(() -> window.stage().getScene().getFocusOwner() == window.lookup("#script").query());
-        window.push(KeyCode.SHIFT, KeyCode.TAB);
+        // Two buttons stand between Save and the script.
+        window.push(KeyCode.SHIFT, KeyCode.TAB).push(KeyCode.SHIFT, KeyCode.TAB).push(KeyCode.SHIFT, KeyCode.TAB);
+        assertThat(window.stage().getScene().getFocusOwner().getId()).isEqualTo("export-save");
         window.push(KeyCode.SPACE);
         Frames.until(() -> Files.exists(script));
         assertThat(window.design().topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2", "nginx2",
