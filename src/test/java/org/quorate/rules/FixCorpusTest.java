@@ -46,7 +46,7 @@ class FixCorpusTest {
             "The resource has failed, and the cluster has no quorum. Pacemaker clears the failure, because the resource's agent changed.",
             "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.",
             "promoted-pseudo.xml", "After OPS-01 ends a standby, DRBD moves to a node where only its agent would set a promotion score.",
-            "on_fail_demote4.xml", WAITS, "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
+            "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
             "migration-behind-migrating-remote.xml", RESTARTS, "remote-partial-migrate2.xml", RESTARTS);
 
     /// A larger CIB takes seconds.
