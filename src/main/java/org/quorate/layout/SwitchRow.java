@@ -255,12 +255,12 @@ final class SwitchRow {
                 x = Math.max(x, Sizes.TITLE);
             }
             if (i == tiers.size() - 1) {
-                x = Math.max(x, addArrays(span.x(), y, row));
+                x = Math.max(x, addArrays(y, row));
             }
             y = addTier(tier, x, y, row) + gapBelow(tier);
         }
         if (tiers.isEmpty()) {
-            addArrays(span.x(), y, row);
+            addArrays(y, row);
         }
         return row;
     }
@@ -279,9 +279,9 @@ final class SwitchRow {
         return x;
     }
 
-    /// Returns where the space right of the arrays begins.
-    private double addArrays(double left, double y, List<Child> row) {
-        double x = left;
+    /// Returns where the space right of the arrays begins. They start at the site's edge, so they stay when a rack is moved or deleted.
+    private double addArrays(double y, List<Child> row) {
+        double x = Sizes.PADDING;
         for (Laid array : arrays.automatic()) {
             Child placed = rightOf(pinned, new Child(array, x, y));
             row.add(placed);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -21,6 +22,7 @@ import net.jqwik.api.constraints.LongRange;
 import org.quorate.EveryKind;
 import org.quorate.ProofSize;
 import org.quorate.app.view.canvas.state.Picture;
+import org.quorate.compose.copying.Contents;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -36,6 +38,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// What holds after every edit, whatever it is: nothing lies over anything else, nothing has moved but what was touched and what
@@ -61,6 +64,17 @@ class EditingLawTest {
         if (ProofSize.CURRENT.includes(seed)) {
             edit(seed, 40);
         }
+    }
+
+    @Example
+    void anArrayAboveTheRacksStaysWhenTheFirstRackIsDeleted() throws IOException, UnusableFileException {
+        Bench bench = Bench.of(DesignFile.read(Path.of("samples/scale-out-16-64-64.yaml")).design());
+        List<ElementId> rack = List.of(bench.id(Rack.class, "rack-a"));
+        Picture before = bench.model.picture();
+
+        bench.model.session().commit(Edit.remove("Delete", List.copyOf(Contents.with(bench.design(), rack))));
+
+        nothingElseMoved(before, bench.model.picture(), Set.copyOf(rack), "delete rack-a");
     }
 
     private static void edit(long seed, int steps) throws IOException, UnusableFileException {
@@ -156,7 +170,7 @@ class EditingLawTest {
                     .filter(placed -> placed.parent().equals(old.parent()) && STANDING.contains(placed.kind()));
             if (now.isPresent() && !isTouched(old, before, after, touched)) {
                 assertThat(stays(before, after, old, now.get()) || hasMadeRoom(before, after, old, now.get())
-                        || followsItsRow(before, after, old, now.get()))
+                        || followsItsRow(before, after, old, now.get()) || followsItsSwitches(before, after, old, now.get()))
                         .as("%s%nhas moved %s from %s to %s", story, old.id(), old.bounds(), now.get().bounds()).isTrue();
             }
         }
@@ -211,6 +225,17 @@ class EditingLawTest {
             }
         }
         return false;
+    }
+
+    /// Whether an array stays level with the lowest switches of its site, which move when a tier is added above them or removed.
+    private static boolean followsItsSwitches(Picture before, Picture after, Placed old, Placed now) {
+        boolean staysInItsColumn = before.arrangement().relative(old).x() == after.arrangement().relative(now).x();
+        return old.kind() == Kind.STORAGE && staysInItsColumn && isLevelWithASwitch(before, old) && isLevelWithASwitch(after, now);
+    }
+
+    private static boolean isLevelWithASwitch(Picture picture, Placed array) {
+        return picture.arrangement().children(array.parent()).stream()
+                .anyMatch(other -> other.kind() == Kind.SWITCH && other.bounds().y() == array.bounds().y());
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {
