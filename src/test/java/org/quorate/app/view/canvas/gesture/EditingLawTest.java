@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
@@ -230,12 +231,23 @@ class EditingLawTest {
     /// Whether an array stays level with the lowest switches of its site, which move when a tier is added above them or removed.
     private static boolean followsItsSwitches(Picture before, Picture after, Placed old, Placed now) {
         boolean staysInItsColumn = before.arrangement().relative(old).x() == after.arrangement().relative(now).x();
-        return old.kind() == Kind.STORAGE && staysInItsColumn && isLevelWithASwitch(before, old) && isLevelWithASwitch(after, now);
+        boolean tiersChanged = !switchTiers(before, old.parent()).equals(switchTiers(after, now.parent()));
+        return old.kind() == Kind.STORAGE && staysInItsColumn && tiersChanged
+                && isLevelWithLowestTier(before, old) && isLevelWithLowestTier(after, now);
     }
 
-    private static boolean isLevelWithASwitch(Picture picture, Placed array) {
-        return picture.arrangement().children(array.parent()).stream()
-                .anyMatch(other -> other.kind() == Kind.SWITCH && other.bounds().y() == array.bounds().y());
+    private static boolean isLevelWithLowestTier(Picture picture, Placed array) {
+        int lowestTier = switchTiers(picture, array.parent()).stream().min(Integer::compare).orElse(0);
+        return switches(picture, array.parent()).stream()
+                .anyMatch(device -> device.box().cabling().tier() == lowestTier && device.bounds().y() == array.bounds().y());
+    }
+
+    private static Set<Integer> switchTiers(Picture picture, BoxId place) {
+        return switches(picture, place).stream().map(device -> device.box().cabling().tier()).collect(Collectors.toSet());
+    }
+
+    private static List<Placed> switches(Picture picture, BoxId place) {
+        return picture.arrangement().children(place).stream().filter(placed -> placed.kind() == Kind.SWITCH).toList();
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {
