@@ -77,7 +77,7 @@ class RandomInputTest {
                 TimeUnit.MILLISECONDS.sleep(30);
             }
         }
-        assertThatNoException().as(input::story).isThrownBy(() -> Frames.until(() -> !played.isBusy()));
+        assertThatNoException().as(() -> input.story() + runningThreads()).isThrownBy(() -> Frames.until(() -> !played.isBusy()));
         Frames.after(() -> {
             List.copyOf(Window.getWindows()).stream().filter(other -> other != stage).forEach(Window::hide);
             undoAndRedo(session);
@@ -86,6 +86,20 @@ class RandomInputTest {
         for (Design design : designs.stream().distinct().toList()) {
             assertThatNoException().isThrownBy(() -> DesignText.parse("a design on the way", DesignText.print(design, Comments.NONE)));
         }
+    }
+
+    /// Shows whether a window that stays busy is still computing, or waits for a result that will never come.
+    private static String runningThreads() {
+        StringBuilder stacks = new StringBuilder("\nrunning threads:");
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getState() == Thread.State.RUNNABLE && !thread.equals(Thread.currentThread())) {
+                stacks.append('\n').append(thread.getName());
+                for (StackTraceElement frame : thread.getStackTrace()) {
+                    stacks.append("\n    ").append(frame);
+                }
+            }
+        }
+        return stacks.toString();
     }
 
     private static List<Path> copies(Path folder) throws IOException {
