@@ -18,6 +18,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -84,13 +85,7 @@ public final class WindowDialogs implements Dialogs {
         }
         themes.dress(pane.getScene());
         AltGraph.guard(pane.getScene().getWindow(), OperatingSystem.current());
-        // Space ticks a box; Enter answers the dialog
-        pane.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            if (event.getCode() == KeyCode.ENTER && event.getTarget() instanceof CheckBox) {
-                event.consume();
-                ((Button) pane.lookupButton(pane.getButtonTypes().getFirst())).fire();
-            }
-        });
+        pane.addEventFilter(KeyEvent.KEY_PRESSED, event -> answerByKey(pane, event));
         // a form is typed into at once; otherwise the first button has the focus
         controls(content).findFirst().filter(TextField.class::isInstance).ifPresent(first -> dialog.setOnShown(_ -> Platform.runLater(first::requestFocus)));
         scrollIfTooHigh(pane, body, content);
@@ -107,6 +102,17 @@ public final class WindowDialogs implements Dialogs {
             return dialog.showAndWait().map(ButtonType::getText).orElse(verbs.getLast());
         } finally {
             layers.ifPresent(root -> root.getChildren().remove(backdrop));
+        }
+    }
+
+    /// Answers the dialog where the focused control would swallow the key: Enter on a check box, and Esc in a list.
+    private static void answerByKey(DialogPane pane, KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER && event.getTarget() instanceof CheckBox) {
+            event.consume();
+            ((Button) pane.lookupButton(pane.getButtonTypes().getFirst())).fire();
+        } else if (event.getCode() == KeyCode.ESCAPE && event.getTarget() instanceof ListView) {
+            event.consume();
+            ((Button) pane.lookupButton(pane.getButtonTypes().getLast())).fire();
         }
     }
 

@@ -2,7 +2,9 @@ package org.quorate.app.dialog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,9 +24,15 @@ import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Keys;
+import org.quorate.app.settings.Preferences;
+import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.welcome.TemplateChoice;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
@@ -78,6 +86,19 @@ class WindowDialogsTest {
         Callable<String> news = () -> dialogs.choose("It cannot be opened.", "It does not exist.", List.of("Close"));
         assertThat(answered(news, () -> {}, KeyCode.ENTER)).isEqualTo("Close");
         assertThat(answered(news, () -> {}, KeyCode.ESCAPE)).isEqualTo("Close");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#preferences-scale", "#preferences-search", "#preferences-commands", "#preferences-key"})
+    void escapeClosesADialogFromEachKindOfControl(String control, @TempDir Path folder) throws Exception {
+        SettingsFile settings = new SettingsFile(folder.resolve("settings"));
+        Callable<String> question = () -> dialogs.choose("Preferences", new Preferences(settings, new Keys(Map.of())), List.of("Close"));
+        Runnable focus = () -> Frames.after(() -> {
+            window.lookup("#preferences-commands").queryListView().getSelectionModel().selectFirst();
+            window.lookup(control).query().requestFocus();
+        });
+
+        assertThat(answered(question, focus, KeyCode.ESCAPE)).isEqualTo("Close");
     }
 
     @Test
