@@ -69,6 +69,8 @@ final class RandomInput {
                     List.of(KeyCode.HOME),
                     List.of(KeyCode.END), List.of(KeyCode.PAGE_DOWN));
     private static final int TOLD = 20;
+    /// Enough for a slow window to react to Escape.
+    private static final int MOST_ACTS_IN_DIALOG = 300;
 
     private final Random random;
     private final Stage stage;
@@ -109,8 +111,12 @@ final class RandomInput {
         Optional<Window> dialog = on(
                 () -> Window.getWindows().stream().filter(window -> window != stage && window instanceof Stage).reduce((_, last) -> last));
         inDialog = dialog.isPresent() ? inDialog + 1 : 0;
-        if (inDialog > 5) {
+        if (inDialog > MOST_ACTS_IN_DIALOG) {
+            throw new AssertionError("Escape does not close " + on(() -> ((Stage) dialog.get()).getTitle()) + ", " + story());
+        } else if (inDialog > 5) {
             tell("Escape out of a dialog");
+            // Without a window manager, a dialog does not always have the focus.
+            on(() -> dialog.get().requestFocus());
             type(KeyCode.ESCAPE);
         } else if (dialog.isPresent()) {
             click(dialog.get(), false);
