@@ -91,18 +91,18 @@ public enum Assumption {
     private UnaryOperator<Design> change(String value) {
         Optional<String> said = Optional.of(value);
         return switch (this) {
-            case SBD_DEVICE -> design -> sbd(design, sbd ->
-                    sbd.withDisks(Arrays.stream(value.split("[,;\\s]+")).filter(disk -> !disk.isEmpty()).toList())
+            case SBD_DEVICE -> design -> sbd(design,
+                    sbd -> sbd.withDisks(Arrays.stream(value.split("[,;\\s]+")).filter(disk -> !disk.isEmpty()).toList())
                             .withOptions(Changes.option(sbd.options(), option, said.filter(String::isEmpty))));
             case SBD_WATCHDOG_TIMEOUT -> design -> sbd(design, sbd -> sbd.withOptions(Changes.option(sbd.options(), option, said)));
             case MSGWAIT -> design -> sbd(design, sbd -> sbd.withHeader(header(sbd, Integer.parseInt(value))));
-            case TWO_NODE, WAIT_FOR_ALL, AUTO_TIE_BREAKER, LAST_MAN_STANDING -> design ->
-                    Changes.quorumOption(design, option, Optional.of(isOn(value) ? "1" : "0"));
+            case TWO_NODE, WAIT_FOR_ALL, AUTO_TIE_BREAKER, LAST_MAN_STANDING ->
+                    design -> Changes.quorumOption(design, option, Optional.of(isOn(value) ? "1" : "0"));
             case EXPECTED_VOTES -> design -> Changes.quorumOption(design, option, said);
             case TRANSPORT -> design -> Changes.corosync(design, corosync -> corosync.withTransport(said));
             case TOKEN -> design -> Changes.totemOption(design, option, said);
-            case CONCURRENT_FENCING, HAVE_WATCHDOG, STONITH_ENABLED -> design ->
-                    PropertyEdit.set(design, option, Boolean.toString(isOn(value)));
+            case CONCURRENT_FENCING, HAVE_WATCHDOG, STONITH_ENABLED ->
+                    design -> PropertyEdit.set(design, option, Boolean.toString(isOn(value)));
             case STONITH_WATCHDOG_TIMEOUT, NO_QUORUM_POLICY -> design -> PropertyEdit.set(design, option, value);
             case REST -> AssumeNothingElse::none;
         };
@@ -120,7 +120,7 @@ public enum Assumption {
 
     /// Where the design says nothing of sbd, its fence devices may name its disks.
     private static Design sbd(Design design, UnaryOperator<Sbd> change) {
-        return Changes.cluster(design, cluster -> cluster.withSbd(Optional.of(change.apply(cluster.sbd().orElseGet(() ->
-                SbdDefaults.running(Facts.of(design.topology()).sbd().disks().value().orElse(List.of())))))));
+        return Changes.cluster(design, cluster -> cluster.withSbd(Optional.of(change.apply(cluster.sbd().orElseGet(
+                () -> SbdDefaults.running(Facts.of(design.topology()).sbd().disks().value().orElse(List.of())))))));
     }
 }

@@ -70,8 +70,8 @@ public final class Connected {
 
     /// A node by its machine, anything else by its name.
     private Stream<ElementId> find(String name) {
-        return facts.nodes().find(name).map(node -> node.machine().orElse(node.element())).map(Stream::of).orElseGet(() ->
-                design.topology().all(org.quorate.model.Resource.class).filter(resource -> resource.name().equals(name))
+        return facts.nodes().find(name).map(node -> node.machine().orElse(node.element())).map(Stream::of).orElseGet(
+                () -> design.topology().all(org.quorate.model.Resource.class).filter(resource -> resource.name().equals(name))
                         .map(this::machine));
     }
 

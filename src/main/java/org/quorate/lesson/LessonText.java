@@ -145,8 +145,8 @@ record LessonText(String name, Lesson lesson, Mapping root) {
     /// @throws UnusableFileException with every problem that was found, each with its line and column
     static LessonText parse(String name, String text) throws UnusableFileException {
         Problems problems = new Problems();
-        Optional<LessonText> read = YamlReader.read(text, problems).flatMap(document ->
-                LESSON.read(document.root(), "The lesson", new Reading(problems))
+        Optional<LessonText> read = YamlReader.read(text, problems).flatMap(
+                document -> LESSON.read(document.root(), "The lesson", new Reading(problems))
                         .map(lesson -> new LessonText(name, lesson, (Mapping) document.root())));
         read.ifPresent(lesson -> lesson.checkQuestions(problems));
         if (problems.areFatal() || read.isEmpty()) {

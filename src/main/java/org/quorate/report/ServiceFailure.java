@@ -32,8 +32,8 @@ final class ServiceFailure {
             return Optional.empty();
         }
         return switch (type) {
-            case "IPaddr2", "IPaddr" -> value(service, "ip").map(address ->
-                    "ip -o address show to %s | awk '{print $4, \"dev\", $2}' | xargs ip address del".formatted(word(address)));
+            case "IPaddr2", "IPaddr" -> value(service, "ip").map(
+                    address -> "ip -o address show to %s | awk '{print $4, \"dev\", $2}' | xargs ip address del".formatted(word(address)));
             case "Filesystem" -> value(service, "directory").map(directory -> "umount -l " + word(directory));
             case "azure-lb", "gcp-ilb" ->
                     value(service, "port", type.equals("azure-lb") ? "61000" : "60000").map(port -> "fuser -k -n tcp " + word(port));

@@ -56,8 +56,8 @@ public final class CatalogueWriter {
     /// resource's name, or decided when the agent is packaged. So does what only later agents have, or do without.
     private static AgentMetadata renewed(AgentMetadata bundled, AgentMetadata live) {
         AgentMetadata explained = live.explainedBy(bundled);
-        Stream<Parameter> present = explained.parameters().stream().map(parameter ->
-                bundled.parameter(parameter.name()).filter(old -> old.preset().isEmpty() || old.preset().get().startsWith("/"))
+        Stream<Parameter> present = explained.parameters().stream().map(
+                parameter -> bundled.parameter(parameter.name()).filter(old -> old.preset().isEmpty() || old.preset().get().startsWith("/"))
                         .map(old -> withPreset(parameter, old.preset())).orElse(parameter));
         Stream<Parameter> later =
                 bundled.parameters().stream().filter(old -> old.since().isPresent() && live.parameter(old.name()).isEmpty());

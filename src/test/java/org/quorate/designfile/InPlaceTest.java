@@ -48,10 +48,9 @@ class InPlaceTest {
     }
 
     private static UnaryOperator<Design> waive(String... rules) {
-        return design ->
-                design.withSettings(
-                        design.settings().withWaivers(List.of(rules).stream()
-                                .map(rule -> new Settings.Waiver(rule, Optional.empty(), "", "", Optional.empty())).toList()));
+        return design -> design.withSettings(
+                design.settings().withWaivers(List.of(rules).stream()
+                        .map(rule -> new Settings.Waiver(rule, Optional.empty(), "", "", Optional.empty())).toList()));
     }
 
     @Test

@@ -28,7 +28,7 @@ class NamePatternTest {
 
     @Test
     void aPatternThatWouldSearchForEverIsGivenUp() {
-        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(10), () ->
-                assertThat(NamePattern.finds("^((a+)+)+$", "a".repeat(60) + "!")).isFalse());
+        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(10),
+                () -> assertThat(NamePattern.finds("^((a+)+)+$", "a".repeat(60) + "!")).isFalse());
     }
 }

@@ -45,8 +45,8 @@ final class PredictionLaw {
                 || switch (RULES.check(error.rule()).orElseThrow().coverage(facts)) {
                     case FENCING -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.unfenceable().isEmpty());
                     case QUORUM -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.quorate());
-                    case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(node ->
-                            !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
+                    case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(
+                            node -> !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
                     case PLACEMENT -> !Placement.estimate(facts).idle().isEmpty();
                     case OPERATION -> facts.nodes().clusterNodes().stream()
                             .flatMap(node -> whatIf.next(whatIf.running(), List.of(new Event.Standby(node.name(), true))).timeline()

@@ -219,8 +219,9 @@ final class SweepText {
     /// Returns a sentence for each kind of capacity, about the failure that leaves the least.
     private List<String> capacity() {
         Map<String, Map.Entry<Integer, Failure>> least = new LinkedHashMap<>();
-        singles.forEach(failure -> failure.spare().forEach((name, amount) ->
-                least.merge(name, Map.entry(amount, failure), (one, other) -> other.getKey() < one.getKey() ? other : one)));
+        singles.forEach(failure -> failure.spare().forEach(
+                (name, amount) -> least.merge(name, Map.entry(amount, failure), (one, other) -> other.getKey() < one.getKey() ? other
+                        : one)));
         List<String> lines = new ArrayList<>();
         least.forEach((name, worst) -> lines.add((worst.getKey() < 0 ? "Up to %s of %s is missing (worst after %s fails)."
                 : "At least %s of %s stays free (lowest after %s fails).")

@@ -177,8 +177,8 @@ final class ColocationsOnMove {
 
     private boolean mayRun(Edit edit, Node node) {
         Facts after = Facts.of(edit.apply(draft.design()).topology());
-        return after.resources().find(resource.name()).filter(now ->
-                after.locations().allows(now, node) && after.colocations().bonds(now).stream()
+        return after.resources().find(resource.name()).filter(
+                now -> after.locations().allows(now, node) && after.colocations().bonds(now).stream()
                         .filter(bond -> bonds.contains(bond) || !draft.facts().colocations().bonds(resource).contains(bond))
                         .noneMatch(bond -> excludes(after, bond, node)))
                 .isPresent();

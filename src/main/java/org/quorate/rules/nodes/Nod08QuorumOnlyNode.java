@@ -70,8 +70,8 @@ final class Nod08QuorumOnlyNode implements Rule {
         if (away < MANY || there.size() > 1 || away + 1 < services.size()) {
             return Optional.empty();
         }
-        boolean peersServe = peers.stream().allMatch(peer ->
-                services.stream().filter(service -> facts.locations().allows(service, peer)).count() * 2 > services.size());
+        boolean peersServe = peers.stream().allMatch(
+                peer -> services.stream().filter(service -> facts.locations().allows(service, peer)).count() * 2 > services.size());
         return !peersServe ? Optional.empty() : Optional.of(problem(node, there, "although all other services are banned from that node")
                 .withCase("not-banned"));
     }

@@ -41,8 +41,8 @@ final class Res25OneAddressOnce implements Rule {
         nodes(facts).distinct().forEach(node -> Optional.ofNullable(users.get(node.getKey())).ifPresent(same -> same.add(node.getValue())));
         // a cloud's route and the address on the node form a pair, so routes conflict only with each other
         Map<String, List<User>> routes = new LinkedHashMap<>();
-        facts.topology().all(Primitive.class).forEach(each -> facts.agent(each).value(Verb.ROUTES).ifPresent(address ->
-                routes.computeIfAbsent(Addresses.plain(address), _ -> new ArrayList<>()).add(new User(each.name(), each.id()))));
+        facts.topology().all(Primitive.class).forEach(each -> facts.agent(each).value(Verb.ROUTES).ifPresent(
+                address -> routes.computeIfAbsent(Addresses.plain(address), _ -> new ArrayList<>()).add(new User(each.name(), each.id()))));
         // resources that move together can serve one routing table each
         routes.values()
                 .removeIf(same -> same.stream().skip(1).allMatch(each -> facts.colocations().areTied(same.getFirst().name(), each.name())));

@@ -108,8 +108,8 @@ public class LegibilityTest {
     void linksOfAnyObjectStrikeNoTextThrough(String sample) {
         Design design = Templates.named(sample).orElseThrow().create(Map.of());
         List<org.quorate.model.Element> all = design.topology().elements().stream().toList();
-        IntStream.range(0, 5).mapToObj(i -> all.get(i * all.size() / 5)).forEach(element ->
-                assertThat(faults(sample, false, LinkSet.of(Set.of(element.id())))).as(element.name()).isEmpty());
+        IntStream.range(0, 5).mapToObj(i -> all.get(i * all.size() / 5)).forEach(
+                element -> assertThat(faults(sample, false, LinkSet.of(Set.of(element.id())))).as(element.name()).isEmpty());
     }
 
     /// Twelve ways to fence the hosts of a rack have no room beside each other: chips say whether they work, and one host has its lines.

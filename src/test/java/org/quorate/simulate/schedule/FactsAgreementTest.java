@@ -89,8 +89,8 @@ class FactsAgreementTest {
     }
 
     private static CibRule rule(Random random, int depth) {
-        List<CibRule.Expression> expressions = IntStream.rangeClosed(0, random.nextInt(3)).<CibRule.Expression>mapToObj(_ ->
-                depth > 0 && random.nextInt(4) == 0 ? new CibRule.NestedRule(rule(random, depth - 1)) : comparison(random)).toList();
+        List<CibRule.Expression> expressions = IntStream.rangeClosed(0, random.nextInt(3)).<CibRule.Expression>mapToObj(
+                _ -> depth > 0 && random.nextInt(4) == 0 ? new CibRule.NestedRule(rule(random, depth - 1)) : comparison(random)).toList();
         Optional<String> attribute = sometimes(random, "size", "%1");
         return new CibRule(Optional.empty(), Optional.of("10").filter(_ -> attribute.isEmpty()), attribute, sometimes(random, "and", "or"),
                 sometimes(random, "Promoted", "Unpromoted"), expressions);

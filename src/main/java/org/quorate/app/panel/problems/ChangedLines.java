@@ -86,8 +86,8 @@ final class ChangedLines {
             case Optional<?> optional -> optional.stream().flatMap(present -> component(path, name, present));
             case List<?> list when list.stream().anyMatch(NvSet.class::isInstance) -> list.stream().flatMap(set -> said(kind(name), set));
             case List<?> list when list.stream().allMatch(each -> each instanceof String || each instanceof ElementId) ->
-                        list.isEmpty() ? Stream.empty()
-                                : Stream.of("%s%s=%s".formatted(path, name, String.join(",", list.stream().map(this::text).toList())));
+                    list.isEmpty() ? Stream.empty()
+                            : Stream.of("%s%s=%s".formatted(path, name, String.join(",", list.stream().map(this::text).toList())));
             case List<?> list -> list.stream().flatMap(each -> said(path, each));
             case ElementId id -> Stream.of(path + name + "=" + text(id));
             case Record record when record.getClass().getRecordComponents().length > 1 -> said(path, record);

@@ -24,8 +24,8 @@ final class ReasonPart extends VBox {
         getStyleClass().add("finding-part");
         Optional<String> why = judged.checker().rules().page(finding.rule()).map(page -> Markdown.plain(page.why(finding)));
         why.ifPresent(text -> getChildren().addAll(Labels.of("Why", "detail-head"), Labels.wrapped(text, "why")));
-        judged.checker().rules().page(finding.rule()).map(RulePage::source).ifPresent(source ->
-                getChildren().add(Labels.wrapped("Source: " + Markdown.plain(source), "muted", "source")));
+        judged.checker().rules().page(finding.rule()).map(RulePage::source).ifPresent(
+                source -> getChildren().add(Labels.wrapped("Source: " + Markdown.plain(source), "muted", "source")));
         List<String> evidence = finding.because().stream().filter(fact -> !why.orElse("").contains(fact)).toList();
         Names names = judged.names();
         if (!evidence.isEmpty() || !finding.subjects().isEmpty()) {

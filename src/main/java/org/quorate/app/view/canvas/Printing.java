@@ -47,15 +47,16 @@ public final class Printing {
     }
 
     Printing(Drawing drawing, LinkSet links, TitleBlock title) {
-        this(drawing.scene().arrangement().bounds(), (canvas, viewport, colours, dots) ->
-                new DrawingPainter(canvas, colours)
+        this(drawing.scene().arrangement().bounds(),
+                (canvas, viewport, colours, dots) -> new DrawingPainter(canvas, colours)
                         .paint(drawing, viewport, View.at(viewport.zoom()).in(viewport.shape()), links, colours, dots, false), title);
     }
 
     /// For a drawing that is the same at every zoom.
     public Printing(DisplayList list, TitleBlock title) {
-        this(list.bounds(), (canvas, viewport, colours, dots) ->
-                new ListPainter(canvas).paint(list.groups(), List.of(), viewport, colours, dots), title);
+        this(list.bounds(),
+                (canvas, viewport, colours, dots) -> new ListPainter(canvas).paint(list.groups(), List.of(), viewport, colours, dots),
+                title);
     }
 
     private Printing(Rect all, Painting painting, TitleBlock title) {

@@ -149,8 +149,8 @@ public final class FailedOperations {
     public static Map<String, String> fenced(Facts facts, ClusterCondition before, List<Event> events, Collection<String> crashed) {
         Map<String, String> fenced = new LinkedHashMap<>();
         crashed.stream().filter(before.placement()::containsKey)
-                .filter(instance -> interval(facts, before.paths(), instance).filter(interval ->
-                        before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
+                .filter(instance -> interval(facts, before.paths(), instance).filter(
+                        interval -> before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
                 .forEach(instance -> fenced.put(before.placement().get(instance), Assignment.resource(instance)));
         for (Event event : events) {
             if (event instanceof Event.StopFails(String resource)) {

@@ -70,8 +70,8 @@ class OutlinePanelTest {
             search.setText("GUEST3");
         });
         ElementId machine = window.design().topology().named(VirtualMachine.class, "guest3").orElseThrow().id();
-        assertThat(canvas.model().sought()).contains(machine).allSatisfy(id ->
-                assertThat(window.design().topology().find(id).orElseThrow().name()).contains("guest3").doesNotStartWith("vm-"));
+        assertThat(canvas.model().sought()).contains(machine).allSatisfy(
+                id -> assertThat(window.design().topology().find(id).orElseThrow().name()).contains("guest3").doesNotStartWith("vm-"));
         window.push(KeyCode.ENTER);
         assertThat(window.selection().ids()).hasSize(1).allSatisfy(id -> assertThat(canvas.model().sought()).contains(id));
         ElementId first = window.selection().primary().orElseThrow();

@@ -232,8 +232,8 @@ class ProblemsPanelTest {
         assertThat(window.labels(".opened-finding .label"))
                 .contains("Why", "Evidence", "fence-shop4  pcmk_host_list=shop04", "fence-shop4  pcmk_host_list=shop4")
                 .anyMatch(text -> text.startsWith("Source: ")).contains("Resolves 3 errors: FEN-09, FEN-03, FEN-06. No new findings.");
-        assertThat(window.lookup(".opened-finding .label").queryAllAs(Labeled.class)).as("nothing is cut off").allSatisfy(label ->
-                assertThat(label.getHeight()).isGreaterThanOrEqualTo(Math.floor(label.prefHeight(label.getWidth()))));
+        assertThat(window.lookup(".opened-finding .label").queryAllAs(Labeled.class)).as("nothing is cut off").allSatisfy(
+                label -> assertThat(label.getHeight()).isGreaterThanOrEqualTo(Math.floor(label.prefHeight(label.getWidth()))));
         window.fire("#apply-remedy");
         window.settle();
         assertThat(rows(window)).extracting(row -> row.finding().rule()).doesNotContain("FEN-09", "FEN-03", "FEN-06");

@@ -160,8 +160,8 @@ class EditingLawTest {
     private static void nothingOverlaps(Picture picture, CharSequence story) {
         for (Placed container : picture.arrangement().boxes()) {
             List<Placed> boxes = standing(picture, container.id());
-            assertThat(boxes).as("%s", story).allSatisfy(one ->
-                    assertThat(boxes).filteredOn(other -> other != one && other.bounds().overlaps(one.bounds())).isEmpty());
+            assertThat(boxes).as("%s", story).allSatisfy(
+                    one -> assertThat(boxes).filteredOn(other -> other != one && other.bounds().overlaps(one.bounds())).isEmpty());
         }
     }
 
