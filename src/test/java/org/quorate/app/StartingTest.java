@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// A window that is opened for a file.
@@ -28,6 +30,25 @@ class StartingTest {
         Frames.until(() -> stage.getTitle().startsWith("two-node-qdevice.yaml"));
         assertThat(stage.getScene().lookup("#opening")).isNull();
         assertThat(stage.getScene().lookup("#canvas")).isNotNull().as("has the keyboard").isSameAs(stage.getScene().getFocusOwner());
+        Frames.after(second::leave);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"design.yaml", "hosts.csv", "lesson.yaml"})
+    void cancellingShowsTheStartPage(String name, TestWindow window) throws Exception {
+        Path file = Files.createFile(window.home().resolve(name));
+        Stage stage = WaitForAsyncUtils.waitForAsyncFx(10_000, () -> new Stage());
+        DesignerWindow second;
+        try (AutoCloseable _ = window.pauseBackground()) {
+            second = WaitForAsyncUtils.waitForAsyncFx(30_000, () -> window.startWith(stage, file));
+            Frames.until(() -> stage.getScene().lookup("#status-cancel") != null);
+            window.fire("#status-cancel");
+        }
+        Frames.until(() -> second.work().tasks().running().isEmpty());
+
+        assertThat(stage.getScene().lookup("#welcome")).isNotNull();
+        assertThat(stage.getTitle()).isEqualTo("Untitled – Quorate");
+        assertThat(window.dialogs().asked()).isEmpty();
         Frames.after(second::leave);
     }
 

@@ -45,7 +45,7 @@ public record CsvImport(DesignSession session, Dialogs dialogs, Tasks tasks, Sav
         tasks.run("Reading " + file.getFileName(), _ -> proposal(file), then, failure -> {
             dialogs.tell(file.getFileName() + " cannot be imported.", FileProblems.of(failure));
             failed.run();
-        });
+        }).onUserCancel(failed);
     }
 
     private static List<TableChoices> proposal(Path file) throws IOException, UnusableFileException {

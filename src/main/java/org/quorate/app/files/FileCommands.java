@@ -225,6 +225,10 @@ public final class FileCommands {
             openSpreadsheet(files.getFirst(), then);
             return;
         }
+        Runnable notOpened = () -> {
+            watcher.refused();
+            then.run();
+        };
         tasks.run("Opening " + name, progress -> FileReading.read(files), read -> {
             Optional<Path> beside = FileReading.corosyncBeside(files, read);
             if (beside.isPresent() && dialogs.choose("Also import the corosync.conf next to " + name + "?",
@@ -236,9 +240,8 @@ public final class FileCommands {
             then.run();
         }, failure -> {
             refused(files.getFirst(), failure);
-            watcher.refused();
-            then.run();
-        });
+            notOpened.run();
+        }).onUserCancel(notOpened);
     }
 
     void show(String name, Opened read) {

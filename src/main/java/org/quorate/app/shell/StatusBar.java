@@ -46,7 +46,7 @@ public final class StatusBar extends HBox {
             RunningTask task = running.getFirst();
             ProgressBar bar = new ProgressBar();
             bar.progressProperty().bind(task.shareProperty());
-            Button cancel = Buttons.of("Cancel", "mdi2c-close", task::cancel);
+            Button cancel = Buttons.of("Cancel", "mdi2c-close", task::cancelByUser);
             cancel.setId("status-cancel");
             cancel.getStyleClass().addAll("flat", "small");
             work.getChildren().addAll(new Label(task.title()), bar, cancel);

@@ -16,6 +16,7 @@ public final class RunningTask implements Progress, LongWork.Monitor {
     /// what the foreground has not shown yet; work that tells much must not fill its queue
     private final AtomicReference<@Nullable Double> pending = new AtomicReference<>();
     private volatile boolean cancelled;
+    private Runnable onUserCancel = () -> {};
 
     RunningTask(String title, Executor foreground) {
         this.title = title;
@@ -33,6 +34,19 @@ public final class RunningTask implements Progress, LongWork.Monitor {
 
     public void cancel() {
         cancelled = true;
+    }
+
+    /// Specifies how the owner stops waiting for the result when the user cancels the task. [#cancel] does not run the action.
+    public RunningTask onUserCancel(Runnable action) {
+        onUserCancel = action;
+        return this;
+    }
+
+    public void cancelByUser() {
+        if (!cancelled) {
+            cancel();
+            onUserCancel.run();
+        }
     }
 
     @Override

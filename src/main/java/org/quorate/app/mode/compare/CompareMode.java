@@ -318,7 +318,7 @@ public final class CompareMode implements Mode {
         work = Optional.of(tasks.run("Comparing", _ -> {
             Opened later = now.read();
             return Compared.of(before.read(), later, checker.apply(later.design()));
-        }, then, this::failed));
+        }, then, this::failed).onUserCancel(this::leave));
     }
 
     /// Looks for what each consequence comes from, while the rest can be read already.
@@ -328,7 +328,7 @@ public final class CompareMode implements Mode {
                 .of(tasks.run("Finding causes", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
                     work = Optional.empty();
                     show(full, false);
-                }, this::failed));
+                }, this::failed).onUserCancel(() -> work = Optional.empty()));
     }
 
     private void failed(Exception failure) {

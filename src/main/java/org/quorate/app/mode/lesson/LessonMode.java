@@ -142,7 +142,7 @@ public final class LessonMode implements Mode {
 
     /// Opens the lesson that a folder holds.
     public void open(Path folder) {
-        tasks.run("Opening the lesson", _ -> ready(LessonFolder.read(folder)), this::begin, this::refused);
+        tasks.run("Opening the lesson", _ -> ready(LessonFolder.read(folder)), this::begin, this::refused).onUserCancel(this::notOpened);
     }
 
     /// Opens a lesson where it was left.
@@ -152,6 +152,10 @@ public final class LessonMode implements Mode {
 
     private void refused(Exception failure) {
         window.dialogs().tell("This lesson cannot be opened.", FileProblems.of(failure));
+        notOpened();
+    }
+
+    private void notOpened() {
         if (!window.frame().regionsShownProperty().get()) {
             window.welcome().run();
         }

@@ -60,6 +60,21 @@ class CompareModeTest {
     }
 
     @Test
+    void cancellingAComparisonReturnsToTheCanvas(TestWindow window) throws Exception {
+        window.open(shop());
+        window.settle();
+
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.run(Command.COMPARE);
+            window.fire("#status-cancel");
+        }
+
+        window.settle();
+        assertThat(window.lookup("#compare").tryQuery()).isEmpty();
+        assertThat(window.lookup("#canvas").tryQuery()).isPresent();
+    }
+
+    @Test
     void aNoteCoversNoneOfItsButtons(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
         window.commit(Edit.rename(window.design().topology().named(Primitive.class, "web").orElseThrow().id(), "www")

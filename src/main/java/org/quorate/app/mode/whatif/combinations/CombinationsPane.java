@@ -89,7 +89,6 @@ public final class CombinationsPane {
         tree.setPrefHeight(LIST_HEIGHT);
         content = new VBox(new Separator(), head, doubts, tree);
         tree.visibleProperty().subscribe(shown -> VBox.setVgrow(content, shown ? Priority.ALWAYS : Priority.NEVER));
-        tasks.running().subscribe(() -> running.filter(RunningTask::isCancelled).ifPresent(_ -> forget()));
         forget();
     }
 
@@ -116,7 +115,8 @@ public final class CombinationsPane {
         state.setText(title + "…");
         Work<SweepResult> sweep = progress -> Sweep.of(facts, engine.get(), withAll)
                 .run(failures, (done, total) -> progress.at((double) done / total), progress::isCancelled);
-        running = Optional.of(tasks.run(title, sweep, this::show, failed -> state.setText(failed.getMessage())));
+        running = Optional.of(tasks.run(title, sweep, this::show, failed -> state.setText(failed.getMessage()))
+                .onUserCancel(this::forget));
     }
 
     private void confirmTriples() {

@@ -53,7 +53,6 @@ public final class RemedyPane extends VBox {
         getChildren().addAll(Labels.of("Plan to meet the goals", "strong"), card, questions, details);
         managedProperty().bind(visibleProperty());
         setVisible(false);
-        tasks.running().subscribe(() -> search.filter(RunningTask::isCancelled).ifPresent(_ -> showCancelled()));
     }
 
     /// @param cards creates the fields for the facts on which the plan depends
@@ -98,7 +97,8 @@ public final class RemedyPane extends VBox {
             showStatus(Plan.EMPTY, "Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
             search = Optional.of(tasks.run("Searching for a way to meet the goals",
                     task -> advisor.forGoals(part -> tasks.foreground().execute(() -> showPart(part, task))), this::showPlan,
-                    failure -> showStatus(Plan.EMPTY, "The search failed: " + failure.getMessage(), searchAgain())));
+                    failure -> showStatus(Plan.EMPTY, "The search failed: " + failure.getMessage(), searchAgain()))
+                    .onUserCancel(this::showCancelled));
         });
     }
 
