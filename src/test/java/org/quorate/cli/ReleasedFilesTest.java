@@ -1,0 +1,157 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
+
+/// Checks that the designs, tables, profiles and blueprints of each release keep their meaning.
+class ReleasedFilesTest {
+
+    private static final Path RELEASES = ReleasedCall.RELEASES;
+    private static final Path VERSION_0_2_0 = RELEASES.resolve("85b3ee16");
+    private static final Path VERSION_0_3_0 = RELEASES.resolve("ee6a7b90");
+    private static final Path VERSION_0_4_0 = RELEASES.resolve("19871cd6");
+
+    private static List<Path> files(String ending) throws IOException {
+        try (Stream<Path> all = Files.walk(RELEASES)) {
+            return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+        }
+    }
+
+    /// Subfolders hold profiles and lessons, which the calls read, and the release's expansion of designs with short forms.
+    static List<Path> designs() throws IOException {
+        return files(".yaml").stream().filter(file -> RELEASES.equals(file.getParent().getParent())).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("designs")
+    void aDesignOpensWholeAndKeepsItsVersion(Path design) throws IOException, UnusableFileException {
+        String text = Files.readString(design);
+        DesignText.Parsed parsed = DesignText.parse(design.toString(), text);
+
+        assertThat(DesignText.write(parsed.design(), parsed.comments())).isEqualTo(text);
+        YAMLMapper yaml = new YAMLMapper();
+        Path expanded = design.resolveSibling("expanded").resolve(design.getFileName());
+        assertThat(yaml.readTree(DesignText.print(parsed.design(), parsed.comments())))
+                .isEqualTo(yaml.readTree(Files.exists(expanded) ? Files.readString(expanded) : text));
+    }
+
+    static List<Path> exportedCibs() throws IOException {
+        return files(".xml").stream().filter(file -> file.getParent().endsWith("exported")).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("exportedCibs")
+    void aDesignExportsTheSameCib(Path cib) throws IOException {
+        Path design = cib.getParent().resolveSibling(cib.getFileName().toString().replace(".xml", ".yaml"));
+
+        String exported = CommandsTest.run("export", design.toString(), "--format", "cib").out();
+
+        assertThat(exported.substring(exported.indexOf("<cib "))).as("the CIB below any warnings").isEqualTo(Files.readString(cib));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"85b3ee16, hosts.csv, from-table.yaml", "ee6a7b90, hosts.xlsx, from-workbook.yaml"})
+    void aHostTableCreatesTheSameHardwareAndNodes(String release, String table, String design) throws IOException {
+        JsonNode released = new YAMLMapper().readTree(RELEASES.resolve(release, "created", design).toFile());
+
+        JsonNode created = created("import", RELEASES.resolve(release, table).toString(), "-o", "-");
+
+        assertThat(created.at("/topology")).isNotEmpty().isEqualTo(released.at("/topology"));
+        assertThat(created.at("/cluster/nodes")).isNotEmpty().isEqualTo(released.at("/cluster/nodes"));
+    }
+
+    @Test
+    void aWorkbookCreatesTheSamePairsAndUplinksForOneCluster() throws IOException {
+        JsonNode released = new YAMLMapper().readTree(VERSION_0_4_0.resolve("created/from-workbook.yaml").toFile());
+
+        JsonNode created = created("import", VERSION_0_4_0.resolve("inventory.xlsx").toString(), "--cluster", "storage", "-o", "-");
+
+        assertThat(created.at("/topology")).isNotEmpty().isEqualTo(released.at("/topology"));
+        assertThat(created.at("/cluster/nodes")).isNotEmpty().isEqualTo(released.at("/cluster/nodes"));
+        assertThat(created.at("/cluster/name")).isEqualTo(released.at("/cluster/name"));
+    }
+
+    @Test
+    void aWorkbookIsWrittenWithTheSameCells(@TempDir Path folder) throws IOException {
+        Path written = folder.resolve("hosts.xlsx");
+
+        CommandsTest.run("export", VERSION_0_3_0.resolve("three.yaml").toString(), "--format", "xlsx", "-o", written.toString());
+
+        assertThat(cells(written)).isNotEmpty().containsAll(cells(VERSION_0_3_0.resolve("hosts.xlsx")));
+    }
+
+    private static List<String> cells(Path file) throws IOException {
+        List<String> cells = new ArrayList<>();
+        try (ReadableWorkbook workbook = new ReadableWorkbook(file.toFile())) {
+            for (Sheet sheet : workbook.getSheets().toList()) {
+                sheet.read().stream().flatMap(Row::stream).filter(Objects::nonNull)
+                        .forEach(cell -> cells.add(sheet.getName() + "!" + cell.getAddress() + " " + cell.getText()));
+            }
+        }
+        return cells;
+    }
+
+    /// The release's file has the header, and the rows that follow from the profile.
+    @ParameterizedTest
+    @CsvSource({"ee6a7b90, flows, own-agents.csv", "19871cd6, flows, own-agents.csv", "19871cd6, firewall, own-agents-firewall.csv"})
+    void aProfileDescribesTheSameFlows(String release, String format, String table) throws IOException {
+        String flows = CommandsTest.run("export", RELEASES.resolve(release, "own-agents.yaml").toString(), "--format", format).out();
+
+        assertThat(flows.lines()).containsAll(Files.readAllLines(RELEASES.resolve(release, "exported", table)));
+    }
+
+    @Test
+    void aBlueprintFileCreatesTheSameWorkload() throws IOException {
+        assertSameWorkload(VERSION_0_2_0, "/cluster/resourceDefaults", "/scenarios");
+    }
+
+    @Test
+    void aBlueprintFileCreatesTheSameGoalsAndTasks() throws IOException {
+        assertSameWorkload(VERSION_0_3_0, "/goals", "/design/outside", "/scenarios");
+    }
+
+    @Test
+    void aBlueprintFileGetsTheSameValuesOfItsDistribution() throws IOException {
+        assertSameWorkload(VERSION_0_4_0, "/goals", "/design/outside", "/scenarios");
+    }
+
+    private static void assertSameWorkload(Path release, String... sections) throws IOException {
+        JsonNode released = new YAMLMapper().readTree(release.resolve("created/from-blueprint.yaml").toFile());
+
+        JsonNode created = created("new", "--template", release.resolve("blueprints/shop.yaml").toString(), "-o", "-");
+
+        assertThat(services(created)).isNotEmpty().isEqualTo(services(released));
+        for (String section : sections) {
+            assertThat(created.at(section)).as(section).isNotEmpty().isEqualTo(released.at(section));
+        }
+    }
+
+    private static JsonNode created(String... arguments) throws IOException {
+        CommandsTest.Outcome answer = CommandsTest.run(arguments);
+        assertThat(answer.code()).as(answer.err()).isZero();
+        return new YAMLMapper().readTree(answer.out());
+    }
+
+    private static List<JsonNode> services(JsonNode design) {
+        return design.at("/cluster/resources").valueStream().filter(item -> !item.path("agent").asText().startsWith("stonith:")).toList();
+    }
+}
