@@ -192,14 +192,22 @@ public final class DesignMerge {
     }
 
     /// A conflict between the texts is none if the objects merge. The objects do not show the values of short forms, though, or that one
-    /// side removed the operations to get those of the agent.
+    /// side removed the operations to get those of the agent. Nor do they show that a pair was renamed.
     private static List<MergePath> realConflicts(TextMerge.Merged written, List<MergePath> meant) {
         if (!meant.isEmpty()) {
             return written.conflicts();
         }
         return written.conflicts().stream()
-                .filter(path -> isInShortForm(path) || written.removals().contains(path) && path.steps().getLast().equals("operations"))
+                .filter(path -> isInShortForm(path) || isPair(path)
+                        || written.removals().contains(path) && path.steps().getLast().equals("operations"))
                 .toList();
+    }
+
+    /// Whether a conflict concerns a whole name/value pair, such as one that the sides renamed differently. In the objects, the name is
+    /// a key, so that each new name would add a pair.
+    private static boolean isPair(MergePath path) {
+        List<String> steps = path.steps();
+        return steps.size() > 1 && steps.get(steps.size() - 2).equals("values");
     }
 
     private static boolean isInShortForm(MergePath path) {

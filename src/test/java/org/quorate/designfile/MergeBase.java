@@ -58,12 +58,10 @@ final class MergeBase {
     }
 
     /// The version of the format is not a value of the design. A range of names adds and removes objects; see [RangeMergeTest].
-    /// `unknown` is a sorted set, in which a change is a removal and an addition. The same holds for the name of a parameter,
-    /// which is a key if its set can be written as a mapping.
+    /// `unknown` is a sorted set, in which a change is a removal and an addition.
     static boolean isValue(ValuePlace place) {
         return place.value() instanceof Scalar scalar && !ElementList.isRange(scalar.text()) && !place.keys().equals(List.of("quorate"))
-                && !place.keys().equals(List.of("cluster", "unknown", ValuePlace.ITEM))
-                && !String.join(".", place.keys()).endsWith(".values." + ValuePlace.ITEM + ".name");
+                && !place.keys().equals(List.of("cluster", "unknown", ValuePlace.ITEM));
     }
 
     /// Returns the place that a value of the whole design has in the excerpt.

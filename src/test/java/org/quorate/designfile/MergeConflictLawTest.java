@@ -63,6 +63,33 @@ class MergeConflictLawTest {
         assertLaw(oneOfEachKind(valuesOf(file, Files.readString(Path.of(file)))), 10);
     }
 
+    /// Without ids, the same pairs could be written as a mapping.
+    @Test
+    void holdsForTheNameOfAListedParameter() throws UnusableFileException {
+        Mapping tree = InPlaceLawTest.tree("""
+                quorate: 1
+                cluster:
+                  resources:
+                    - primitive: web
+                      agent: ocf:pacemaker:Dummy
+                      parameters:
+                        - values: [{name: state, value: /run/web}, {name: fake, value: shop}]
+                """);
+        ValuePlace original = ValuePlace.allIn(tree).stream().filter(place -> place.keys().contains("name")).findFirst().orElseThrow();
+        MergeBase base = MergeBase.around(tree, original);
+        ValuePlace name = base.find(original);
+        List<Edited> renames = base.twoChanges(name);
+        Edited withoutPair = base.without(base.holdersOf(name).getLast()).orElseThrow();
+
+        expectConflict("renamed twice", base, renames.getFirst(), renames.getLast());
+        expectConflict("renamed and removed", base, renames.getFirst(), withoutPair);
+        expectMerge("renamed and changed", base, renames.getFirst(), base.independentNeighbour(name).orElseThrow());
+
+        assertThat(violations).isEmpty();
+        assertThat(conflicts).isEqualTo(2);
+        assertThat(merges).isOne();
+    }
+
     private static List<Value> valuesOf(String design, String text) throws UnusableFileException {
         Mapping tree = InPlaceLawTest.tree(text);
         return ValuePlace.allIn(tree).stream().filter(MergeBase::isValue).map(place -> new Value(design, tree, place)).toList();
