@@ -16,15 +16,17 @@ import org.quorate.simulate.schedule.CrmSimulate;
 /// Checks that no fix makes a design with a random fault worse.
 class RandomFaultLawTest {
 
-    /// A ping clone has `remote-node`. One choice of REM-09 removes the clone, which a location rule needs (RES-43).
-    private static final long KNOWN_SEED = 333;
-
     private final List<String> broken = new ArrayList<>();
 
     @Property(tries = 20, seed = "10", shrinking = ShrinkingMode.OFF)
     void onADesignWithAFault(@ForAll long seed) {
         Fault fault = Fault.any(seed);
         assertThat(RemedyLaw.broken(fault.design(), Optional.empty())).as(fault.name()).isEmpty();
+    }
+
+    @Example
+    void withAPingCloneThatDefinesAGuestNode() {
+        onADesignWithAFault(333);
     }
 
     @Example
@@ -43,6 +45,6 @@ class RandomFaultLawTest {
     /// The long run reports all its failing seeds, not only the first.
     @AfterProperty
     void nothingIsBroken() {
-        assertThat(broken).filteredOn(each -> !each.startsWith(KNOWN_SEED + ",")).isEmpty();
+        assertThat(broken).isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.guests;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Clone;
@@ -30,6 +31,7 @@ final class Rem09GuestVmNotCloned implements Rule {
                 clone.id())
                 .because("Pacemaker does not create the guest node, and can start two copies of the VM.");
         boolean alone = facts.nodes().all().stream().filter(node -> node.name().equals(guest)).count() == 1;
-        return alone ? problem.fix(ResourceRemedy.unclone(clone)) : problem;
+        boolean needsClone = facts.primitives(AgentTrait.CONNECTIVITY).anyMatch(vm::equals);
+        return alone && !needsClone ? problem.fix(ResourceRemedy.unclone(clone)) : problem;
     }
 }
