@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.FixedDesigns;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
@@ -43,6 +44,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.simulate.schedule.KnownDifferences;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -59,6 +61,8 @@ class PictureLawTest {
     private static final List<Rect> WHAT_IF = List.of(canvas(856, 370), canvas(942, 418), canvas(1496, 730));
     private static final Set<Kind> ALWAYS_NAMED = Set.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.SITE_LINK, Kind.STORAGE);
     private static final Set<Kind> COUNTABLE = Set.of(Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.PDU);
+    /// With seed 46, 23 objects move. An arrow finds no free route, and its plain route crosses the names of two racks.
+    private static final String ILLEGIBLE_CLUSTERS = "known-failures/pictures";
 
     private static Rect canvas(double width, double height) {
         return new Rect(0, 0, width, height);
@@ -73,9 +77,15 @@ class PictureLawTest {
         return LongStream.range(0, 8);
     }
 
-    /// Seed 46 is a known failure: 23 objects move, an arrow finds no free route, and its plain route crosses the names of two racks.
     static LongStream moreSeeds() {
-        return LongStream.range(8, 60).filter(seed -> seed != 46);
+        return LongStream.range(8, 8 + ProofSize.CURRENT.of(52));
+    }
+
+    @Test
+    void listedSeedsFailAsListed() throws Exception {
+        for (int seed : new KnownDifferences(ILLEGIBLE_CLUSTERS).seeds().toArray()) {
+            moreRandomDesignsHaveOneLevel(seed);
+        }
     }
 
     @Tag("full")
@@ -105,7 +115,12 @@ class PictureLawTest {
             values.put(parameter.name(),
                     parameter.least() + 2 * random.nextInt(Math.min(12, (parameter.most() - parameter.least()) / 2 + 1)));
         }
-        readings(template.create(values), random).forEach(Reading::hasOneLevel);
+        KnownDifferences known = new KnownDifferences(ILLEGIBLE_CLUSTERS);
+        for (Reading reading : readings(template.create(values), random)) {
+            known.add((int) seed, reading.canvasSize, reading.faultsWithoutPositions());
+            reading.showsEachKindAlike();
+        }
+        known.verify();
     }
 
     @ParameterizedTest
@@ -165,6 +180,7 @@ class PictureLawTest {
         private final DisplayList list;
         private final Map<BoxId, Group> groups = new HashMap<>();
         private final Set<String> visible;
+        private final String canvasSize;
         private final String where;
         private final double zoom;
 
@@ -178,12 +194,20 @@ class PictureLawTest {
             list = new Drawing(scene, FONTS, new Prospect(standings, Optional.empty())).list(view, LinkSet.NONE);
             list.groups().forEach(group -> groups.putIfAbsent(group.id(), group));
             visible = Legibility.visibleTexts(list, FONTS);
-            where = "%.0f x %.0f, %s, %d changed".formatted(canvas.width(), canvas.height(), scene.seen(view).detail(),
-                    standings.states().size());
+            canvasSize = "%.0f x %.0f".formatted(canvas.width(), canvas.height());
+            where = "%s, %s, %d changed".formatted(canvasSize, scene.seen(view).detail(), standings.states().size());
         }
 
         Reading hasOneLevel() {
             assertThat(Legibility.faults(list, FONTS)).as(where).isEmpty();
+            return showsEachKindAlike();
+        }
+
+        List<String> faultsWithoutPositions() {
+            return Legibility.faults(list, FONTS).stream().map(fault -> fault.replaceAll("^[\\d.]+ | at [-\\d,]+$", "")).toList();
+        }
+
+        Reading showsEachKindAlike() {
             assertThat(boxes(ALWAYS_NAMED)).as(where).allMatch(this::isNamed);
             for (Kind kind : COUNTABLE) {
                 Stream<Placed> unchanged = boxes(Set.of(kind)).stream().filter(box -> !isChanged(box));

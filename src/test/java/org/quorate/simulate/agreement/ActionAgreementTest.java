@@ -6,6 +6,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.KnownDifferences;
@@ -13,6 +14,12 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// Compares the actions of predictions with crm_simulate's transition graphs. No situation is excluded.
 class ActionAgreementTest {
+
+    private static final String ACTIONS = "agreement/actions";
+    private static final String MIGRATIONS = "agreement/migrations";
+    private static final int TIMEOUT_SECONDS = 60;
+    /// crm_simulate hangs in some listed situations, and needs a fraction of a second in the others.
+    private static final int SHORT_TIMEOUT_SECONDS = 5;
 
     @Test
     void randomClusters() throws IOException, UnclearEventException {
@@ -45,33 +52,44 @@ class ActionAgreementTest {
         assertAgreement(IntStream.of(20_184));
     }
 
+    @Test
+    void listedSeedsDifferAsListed() throws IOException, UnclearEventException {
+        assertAgreement(ACTIONS, new KnownDifferences(ACTIONS).seeds(), RandomSituation::of, SHORT_TIMEOUT_SECONDS);
+        assertAgreement(MIGRATIONS, new KnownDifferences(MIGRATIONS).seeds(), RandomSituation::withMigrations);
+    }
+
     /// Debug with other seeds, so that these remain an independent sample.
     @Test
     @Tag("full")
     void independentRandomClusters() throws IOException, UnclearEventException {
-        assertAgreement(IntStream.rangeClosed(30_001, 30_327));
+        assertAgreement(IntStream.rangeClosed(30_001, 30_000 + ProofSize.CURRENT.of(327)));
     }
 
     /// In the other clusters only the VMs of guest nodes migrate, and hardly any of those is ordered after a clone.
     @Test
     void vmsThatAreOrderedAfterTheirStorage() throws IOException, UnclearEventException {
-        assertAgreement("migrations", IntStream.rangeClosed(1, 8), RandomSituation::withMigrations);
+        assertAgreement(MIGRATIONS, IntStream.rangeClosed(1, 8), RandomSituation::withMigrations);
     }
 
     @Test
     @Tag("full")
     void independentClustersOfVms() throws IOException, UnclearEventException {
-        assertAgreement("migrations", IntStream.rangeClosed(30_001, 30_100), RandomSituation::withMigrations);
+        assertAgreement(MIGRATIONS, IntStream.rangeClosed(30_001, 30_000 + ProofSize.CURRENT.of(100)), RandomSituation::withMigrations);
     }
 
     private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {
-        assertAgreement("actions", seeds, RandomSituation::of);
+        assertAgreement(ACTIONS, seeds, RandomSituation::of);
     }
 
     private static void assertAgreement(String list, IntStream seeds, IntFunction<List<RandomSituation>> situations)
             throws IOException, UnclearEventException {
+        assertAgreement(list, seeds, situations, TIMEOUT_SECONDS);
+    }
+
+    private static void assertAgreement(String list, IntStream seeds, IntFunction<List<RandomSituation>> situations, int timeoutSeconds)
+            throws IOException, UnclearEventException {
         RealTool.require("crm_simulate");
-        CrmSimulate tool = CrmSimulate.find(60).orElseThrow();
+        CrmSimulate tool = CrmSimulate.find(timeoutSeconds).orElseThrow();
         KnownDifferences known = new KnownDifferences(list);
         for (int seed : seeds.toArray()) {
             for (RandomSituation situation : situations.apply(seed)) {

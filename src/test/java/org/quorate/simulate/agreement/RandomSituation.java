@@ -77,7 +77,7 @@ record RandomSituation(String name, Facts facts, List<List<String>> steps) {
             return ActionComparison.of(this::whatIf, outcomes, tool).differences().stream()
                     .map(ActionComparison.Difference::text).toList();
         } catch (UncheckedIOException failure) {
-            return List.of(failure.toString());
+            return List.of(failure.toString().replaceAll("java\\.io\\.\\w+: | within \\d+ seconds", ""));
         }
     }
 

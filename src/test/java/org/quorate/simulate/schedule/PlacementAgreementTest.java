@@ -56,7 +56,7 @@ class PlacementAgreementTest {
 
     private static void assertAgreement(Path folder, IntStream seeds) throws IOException, InterruptedException {
         CrmSimulate tool = tool();
-        KnownDifferences known = new KnownDifferences("placement");
+        KnownDifferences known = new KnownDifferences("agreement/placement");
         for (int seed : seeds.toArray()) {
             for (Question question : Question.random(seed)) {
                 question.addTo(known, seed, tool, folder);

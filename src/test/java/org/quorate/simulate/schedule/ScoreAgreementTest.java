@@ -36,6 +36,11 @@ class ScoreAgreementTest {
         assertThat(agreement.unanswered).isZero();
     }
 
+    @Test
+    void listedSeedsDifferAsListed() throws IOException, InterruptedException {
+        compare(new KnownDifferences("agreement/scores").seeds());
+    }
+
     /// Seeds 9, 15 and 245 put a node into maintenance. Seed 68 gives a clone a finite negative score.
     @Test
     void randomClusters() throws IOException, InterruptedException {
@@ -57,7 +62,7 @@ class ScoreAgreementTest {
     }
 
     private void compare(IntStream seeds) throws IOException, InterruptedException {
-        KnownDifferences known = new KnownDifferences("scores");
+        KnownDifferences known = new KnownDifferences("agreement/scores");
         for (int seed : seeds.toArray()) {
             for (Question question : Question.random(seed)) {
                 known.add(seed, question.label(), agreement.compare(question));

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.packets.RandomCabling;
@@ -36,6 +37,7 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.goal.search.EveryFailure.Witness;
+import org.quorate.simulate.schedule.KnownDifferences;
 import org.quorate.simulate.sweep.RandomRacks;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -55,8 +57,7 @@ class GoalLawTest {
     private static final int IDLE_NODES = 20;
     /// The goals that idle nodes do make met, by seed. Their connections and fence devices count when Pacemaker balances the load.
     /// That takes a service off a node where it did not work even without a failure: vip leaves n3, or the guest node of nfs leaves n2.
-    private static final Map<Integer, List<String>> REPAIRED_CABLINGS =
-            Map.of(22, List.of("vip CRASH"), 37, List.of("vip CRASH"), 62, List.of("nfs CRASH"), 72, List.of("vip CRASH"));
+    private static final String REPAIRED_CABLINGS = "known-failures/idle-nodes";
 
     enum Family {
         ROOM, SHOP, CABLING, RACKS, FLEET;
@@ -75,7 +76,7 @@ class GoalLawTest {
     }
 
     static IntStream manySeeds() {
-        return IntStream.range(0, 100);
+        return IntStream.range(0, ProofSize.CURRENT.of(100));
     }
 
     @Tag("full")
@@ -153,11 +154,24 @@ class GoalLawTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ROOM, 92", "FLEET, 3", "CABLING, 22"})
+    @CsvSource({"ROOM, 92", "FLEET, 3"})
     void idleNodesNeverMakeAMissedGoalMet(Family family, int seed) throws IOException, UnusableFileException {
-        List<String> expected = family == Family.CABLING ? REPAIRED_CABLINGS.getOrDefault(seed, List.of()) : List.of();
+        List<String> met = metWithIdleNodes(family.create(seed));
 
-        assertThat(metWithIdleNodes(family.create(seed))).isEqualTo(expected);
+        if (family == Family.CABLING) {
+            KnownDifferences known = new KnownDifferences(REPAIRED_CABLINGS);
+            known.add(seed, "met", met);
+            known.verify();
+        } else {
+            assertThat(met).isEmpty();
+        }
+    }
+
+    @Test
+    void listedSeedsFailAsListed() throws IOException, UnusableFileException {
+        for (int seed : new KnownDifferences(REPAIRED_CABLINGS).seeds().toArray()) {
+            idleNodesNeverMakeAMissedGoalMet(Family.CABLING, seed);
+        }
     }
 
     @ParameterizedTest
