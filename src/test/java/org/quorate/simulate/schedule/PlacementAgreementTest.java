@@ -38,6 +38,11 @@ class PlacementAgreementTest {
     }
 
     @Test
+    void listedSeedsDifferAsListed(@TempDir Path folder) throws IOException, InterruptedException {
+        assertAgreement(folder, new KnownDifferences("agreement/placement").seeds());
+    }
+
+    @Test
     void startsAnOrderingLoopThroughAGuestNode() throws CrmSimulate.Failure {
         assertThat(Question.random(132).getFirst().compare(tool()).different()).isEmpty();
     }
