@@ -39,19 +39,19 @@ class FormatLawTest {
 
     @Property(tries = 60, seed = "13", shrinking = ShrinkingMode.OFF)
     void commentsStayWithTheirElements(@ForAll long seed) throws UnusableFileException {
-        check(seed);
+        check(TextChoice.evenly(TEXTS, seed), seed);
     }
 
     @Property(tries = 20_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soTheyDoInTwentyThousand(@ForAll long seed) throws UnusableFileException {
         if (ProofSize.CURRENT.includes(seed)) {
-            check(seed);
+            check(TextChoice.rarelyTheLargest(TEXTS, seed), seed);
         }
     }
 
-    private static void check(long seed) throws UnusableFileException {
-        String text = Handwriting.of((Mapping) root(TEXTS.get((int) Math.floorMod(seed, (long) TEXTS.size()))), seed);
+    private static void check(String original, long seed) throws UnusableFileException {
+        String text = Handwriting.of((Mapping) root(original), seed);
         DesignText.Parsed parsed = DesignText.parse("hand.yaml", text);
         Assume.that(DesignText.movedByFormat(parsed).isEmpty());
         String formatted = DesignText.format(parsed);

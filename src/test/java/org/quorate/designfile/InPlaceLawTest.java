@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Assume;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
@@ -62,19 +64,24 @@ class InPlaceLawTest {
 
     @Property(tries = 40, seed = "13", shrinking = ShrinkingMode.OFF)
     void anyEditIsMadeInPlace(@ForAll long seed) throws UnusableFileException {
-        edit(seed);
+        edit(TextChoice.evenly(TEXTS, seed), seed);
+    }
+
+    @Example
+    void aRangeKeepsItsCommentsWhenItsMembersChangePlaces() throws UnusableFileException {
+        edit(text(Path.of("samples/three-roles-of-a-vm.yaml")), 5835);
     }
 
     @Property(tries = 20_000, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soAreTwentyThousand(@ForAll @LongRange(max = 19_999) long seed) throws UnusableFileException {
         if (ProofSize.CURRENT.includes(seed)) {
-            edit(seed);
+            edit(TextChoice.rarelyTheLargest(TEXTS, seed), seed);
         }
     }
 
-    private static void edit(long seed) throws UnusableFileException {
-        String text = Handwriting.of(tree(TEXTS.get((int) Math.floorMod(seed, (long) TEXTS.size()))), seed);
+    private static void edit(String original, long seed) throws UnusableFileException {
+        String text = Handwriting.of(tree(original), seed);
         DesignText.Parsed parsed = DesignText.parsePart("hand.yaml", text);
         Mapping changed = new TreeEdit(seed).apply(tree(DesignText.print(parsed.design(), Comments.NONE)));
         Optional<Design> next = design(YamlPrinter.print(changed, Comments.NONE));
@@ -86,19 +93,19 @@ class InPlaceLawTest {
 
     @Property(tries = 25, seed = "13", shrinking = ShrinkingMode.OFF)
     void whatBothHaveLeftStaysInTheMerge(@ForAll long seed) throws UnusableFileException {
-        merge(seed);
+        merge(TextChoice.evenly(TEXTS, seed), seed);
     }
 
     @Property(tries = 5_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItDoesInFiveThousand(@ForAll long seed) throws UnusableFileException {
         if (ProofSize.CURRENT.includes(seed)) {
-            merge(seed);
+            merge(TextChoice.rarelyTheLargest(TEXTS, seed), seed);
         }
     }
 
-    private static void merge(long seed) throws UnusableFileException {
-        String text = Handwriting.of(tree(TEXTS.get((int) Math.floorMod(seed, (long) TEXTS.size()))), seed);
+    private static void merge(String original, long seed) throws UnusableFileException {
+        String text = Handwriting.of(tree(original), seed);
         DesignText.Parsed base = DesignText.parsePart("hand.yaml", text);
         Optional<DesignText.Parsed> ours = edited(base, seed + 1);
         Optional<DesignText.Parsed> theirs = edited(base, seed + 2);
@@ -137,7 +144,8 @@ class InPlaceLawTest {
             // what was said once may have to be written out in a place that has no lines of its own
             return DesignText.write(next, parsed.comments());
         }
-        assertThat(changed).as("seed %d%n%s%nis to become%n%s", seed, text, DesignText.print(next, Comments.NONE)).isPresent();
+        Supplier<String> change = () -> "seed %d%n%s%nis to become%n%s".formatted(seed, text, DesignText.print(next, Comments.NONE));
+        assertThat(changed).as(change).isPresent();
         if (values(next).containsAll(values(parsed.design()))) {
             assertThat(comments(changed.get())).as("seed %d%n%s%nbecame%n%s", seed, text, changed.get()).containsAll(comments(text));
         }
