@@ -2,6 +2,7 @@ package org.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,15 @@ class ProofSizeTest {
 
         assertThat(full.of(150)).isEqualTo(150);
         assertThat(LongStream.range(-1000, 1000)).allMatch(full::includes);
+    }
+
+    @Test
+    void aSampleIsSpreadOverTheCasesAndNeverEmpty() {
+        List<String> cases = List.of("a", "b", "c", "d", "e");
+
+        assertThat(new ProofSize(1).sample(cases)).isEqualTo(cases);
+        assertThat(new ProofSize(2).sample(cases)).containsExactly("a", "c", "e");
+        assertThat(new ProofSize(50).sample(cases)).containsExactly("a");
     }
 
     @Test

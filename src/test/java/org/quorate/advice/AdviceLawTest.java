@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
@@ -34,7 +35,7 @@ class AdviceLawTest {
     @Test
     @Tag("full")
     void holdsForManyDesigns() throws UnusableFileException {
-        assertLaw(12 * FAULTS.size());
+        assertLaw(ProofSize.CURRENT.of(12) * FAULTS.size());
     }
 
     private static void assertLaw(int designs) throws UnusableFileException {

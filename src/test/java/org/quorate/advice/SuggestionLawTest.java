@@ -15,6 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignText;
@@ -54,6 +55,9 @@ class SuggestionLawTest {
     @Property(tries = 120, seed = "3890912057916843277", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItIsForEverySample(@ForAll long seed) throws UnusableFileException {
+        if (!ProofSize.CURRENT.includes(seed)) {
+            return;
+        }
         Random random = new Random(seed);
         check(design(Templates.all().get(random.nextInt(Templates.all().size())).name(), random), random);
     }

@@ -31,7 +31,7 @@ class BlueprintsOfflineTest {
 
     @Tag("full")
     @ParameterizedTest
-    @MethodSource("org.quorate.blueprint.BundledBlueprintsTest#combinations")
+    @MethodSource("org.quorate.blueprint.BundledBlueprintsTest#combinationsToProve")
     void eachIsBuiltAndVerified(Combination combination) throws IOException {
         Design design = combination.create(Map.of("distribution", "debian-12")).design();
         OfflineBuild.assertBuilds(design, new PcsExporter().export(design, ExportOptions.DEFAULT).text(), folder);

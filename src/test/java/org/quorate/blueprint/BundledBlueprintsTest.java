@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.fencing.Setups;
@@ -39,6 +40,10 @@ class BundledBlueprintsTest {
     static Stream<Named<Combination>> combinations() {
         return ALL.all(Blueprint.Kind.WORKLOAD).stream().flatMap(workload -> ALL.platforms(workload).stream()
                 .map(platform -> Named.of(workload.name() + " on " + platform.name(), combination(workload.name(), platform.name()))));
+    }
+
+    static List<Named<Combination>> combinationsToProve() {
+        return ProofSize.CURRENT.sample(combinations().toList());
     }
 
     static Combination combination(String workload, String platform) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.packets.RandomCabling;
@@ -67,9 +68,11 @@ class MatrixLawTest {
     @Test
     @Tag("full")
     void holdsForManyChanges() throws IOException, UnusableFileException {
-        checkRandom(MANY);
+        checkRandom(FEW + ProofSize.CURRENT.of(MANY - FEW));
         checkSamples(FEW);
-        check(sample("scale-out-16-64-64"), 0);
+        if (ProofSize.CURRENT.isFull()) {
+            check(sample("scale-out-16-64-64"), 0);
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
@@ -52,7 +53,7 @@ class CablingLawTest {
     }
 
     static LongStream moreSeeds() {
-        return LongStream.range(100, 1000);
+        return LongStream.range(100, 100 + ProofSize.CURRENT.of(900));
     }
 
     static List<Path> samples() throws IOException {

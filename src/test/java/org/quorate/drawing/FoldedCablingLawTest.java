@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
@@ -46,7 +47,7 @@ class FoldedCablingLawTest {
     private static final String OPEN = "open";
 
     static LongStream seeds() {
-        return LongStream.range(0, 40);
+        return LongStream.range(0, ProofSize.CURRENT.of(40));
     }
 
     static List<Path> samples() throws IOException {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.OnlineCib;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.blueprint.Blueprint;
@@ -68,7 +69,7 @@ class CurrentToolsTest {
                 arguments.add(workload.name() + " --set platform=" + platform.name());
             }
         }
-        return arguments;
+        return ProofSize.CURRENT.sample(arguments);
     }
 
     /// The samples specify no version, so their options may be deprecated.

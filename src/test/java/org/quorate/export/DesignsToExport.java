@@ -33,10 +33,10 @@ public final class DesignsToExport {
     public static Stream<String> names() throws IOException {
         Stream<String> samples = files(Path.of("samples")).filter(name -> !name.endsWith(".csv"));
         Stream<String> examples = files(Path.of("src/test/resources/cib-examples")).filter(name -> name.matches(".*/(0\\d|10)-.*\\.xml"));
-        Stream<String> random = IntStream.rangeClosed(1, ProofSize.CURRENT.of(50)).boxed()
-                .flatMap(seed -> Stream.of("shop-" + seed, "cluster-" + seed));
-        return Stream.of(samples, examples, random).flatMap(names -> names)
-                .filter(name -> name.matches(System.getProperty("quorate.designs", ".*")));
+        Stream<String> random = IntStream.rangeClosed(1, 50).boxed().flatMap(seed -> Stream.of("shop-" + seed, "cluster-" + seed));
+        List<String> selected = Stream.of(samples, examples, random).flatMap(names -> names)
+                .filter(name -> name.matches(System.getProperty("quorate.designs", ".*"))).toList();
+        return ProofSize.CURRENT.sample(selected).stream();
     }
 
     public static Design named(String name) throws IOException, UnusableFileException {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.CorpusDesigns;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.finding.Severity;
@@ -59,8 +60,8 @@ class NeverWeakerLawTest {
     @Test
     @Tag("full")
     void bothHoldForMoreDesigns() {
-        assertNeverWeaker(random(2 * WAYS, 30 * WAYS));
-        assertNoNewWarning(sound(WAYS, 10 * WAYS), new ExemptWarnings());
+        assertNeverWeaker(random(2 * WAYS, (2 + ProofSize.CURRENT.of(28)) * WAYS));
+        assertNoNewWarning(sound(WAYS, (1 + ProofSize.CURRENT.of(9)) * WAYS), new ExemptWarnings());
     }
 
     @Test

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.lab.compare.Agreement;
@@ -38,8 +39,13 @@ class LabGoalsTest {
     @TempDir
     Path folder;
 
+    static List<String> samples() {
+        List<String> all = List.of("two-node-qdevice", "stretched-two-site", "three-node-remotes-guests", "three-nodes-by-hand");
+        return ProofSize.CURRENT.sample(all);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"two-node-qdevice", "stretched-two-site", "three-node-remotes-guests", "three-nodes-by-hand"})
+    @MethodSource("samples")
     void theVerdictHoldsForTheSlowestRequiredFailure(String sample) throws IOException {
         LabUser user = new LabUser(folder);
         Programs.Result result = Programs.run(user.java(SlowestFailure.class.getName(), user.copy("samples/" + sample + ".yaml")));

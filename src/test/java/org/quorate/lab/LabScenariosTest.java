@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 
 /// Runs `lab test` on the samples and blueprints.
 @Tag("full")
@@ -32,10 +37,16 @@ class LabScenariosTest {
         sample("stretched-two-site");
     }
 
+    static List<Arguments> blueprintsAndPlatforms() {
+        List<Arguments> all = List.of(Arguments.of("postgresql-paf", "bare-metal"), Arguments.of("nfs-drbd", "bare-metal"),
+                Arguments.of("gfs2-kvm-guests", "bare-metal"), Arguments.of("hana-scale-up", "azure"),
+                Arguments.of("hana-scale-out", "bare-metal"), Arguments.of("ensa2", "aws"), Arguments.of("sqlserver-ag", "bare-metal"),
+                Arguments.of("lustre-remotes", "bare-metal"), Arguments.of("openstack-compute", "bare-metal"));
+        return ProofSize.CURRENT.sample(all);
+    }
+
     @ParameterizedTest
-    @CsvSource({"postgresql-paf, bare-metal", "nfs-drbd, bare-metal", "gfs2-kvm-guests, bare-metal", "hana-scale-up, azure",
-            "hana-scale-out, bare-metal", "ensa2, aws", "sqlserver-ag, bare-metal", "lustre-remotes, bare-metal",
-            "openstack-compute, bare-metal"})
+    @MethodSource("blueprintsAndPlatforms")
     void blueprints(String name, String platform) throws IOException {
         LabUser user = new LabUser(folder);
         user.output("new", "--template", name, "--set", "platform=" + platform, "--set", "distribution=debian-12", "-o", "design.yaml");
@@ -55,6 +66,11 @@ class LabScenariosTest {
 
     private void sample(String name) throws IOException {
         LabUser user = new LabUser(folder);
-        System.out.println(user.output("lab", "test", "--quiet", user.copy("samples/" + name + ".yaml")));
+        List<String> arguments = new ArrayList<>(List.of("lab", "test", "--quiet", user.copy("samples/" + name + ".yaml")));
+        if (!ProofSize.CURRENT.isFull()) {
+            arguments.addAll(List.of("--scenario", "1"));
+        }
+        String output = user.output(arguments.toArray(String[]::new));
+        System.out.println(name + ": " + output);
     }
 }

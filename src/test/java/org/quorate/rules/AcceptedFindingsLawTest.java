@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
@@ -34,7 +35,7 @@ class AcceptedFindingsLawTest {
     private static final Checker CHECKER = new Checker(Rules.standard());
 
     static IntStream manySeeds() {
-        return IntStream.range(3, 40);
+        return IntStream.range(3, 3 + ProofSize.CURRENT.of(37));
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterProperty;
+import org.quorate.ProofSize;
 import org.quorate.simulate.schedule.CrmSimulate;
 
 /// Checks that no fix makes a design with a random fault worse.
@@ -37,6 +38,9 @@ class RandomFaultLawTest {
     @Property(tries = 1000, seed = "11", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void onAThousandFaults(@ForAll long seed) {
+        if (!ProofSize.CURRENT.includes(seed)) {
+            return;
+        }
         Fault fault = Fault.any(seed);
         RemedyLaw.broken(fault.design(), CrmSimulate.find(60))
                 .forEach(each -> broken.add("%d, %s: %s".formatted(seed, fault.name(), each)));

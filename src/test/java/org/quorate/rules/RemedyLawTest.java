@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
@@ -54,8 +55,12 @@ class RemedyLawTest {
         hold(cluster, Optional.empty());
     }
 
+    static List<Path> clustersToProve() {
+        return ProofSize.CURRENT.sample(clusters().toList());
+    }
+
     @ParameterizedTest
-    @MethodSource("clusters")
+    @MethodSource("clustersToProve")
     @Tag("full")
     void onTheSameForTheRealScheduler(Path cluster) throws IOException {
         hold(cluster, CrmSimulate.find(60));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.model.Design;
@@ -101,7 +102,7 @@ public class ShippedGoalsTest {
                 sizes = sizes.flatMap(size -> Stream.of(parameter.least(), parameter.byDefault(), parameter.most()).distinct()
                         .map(value -> with(size, parameter.name(), value)));
             }
-            return sizes.map(size -> Arguments.of(template.name(), size));
+            return ProofSize.CURRENT.sample(sizes.toList()).stream().map(size -> Arguments.of(template.name(), size));
         });
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.RealTool;
 import org.quorate.blueprint.Blueprint;
@@ -63,7 +64,7 @@ class CrmshExporterTest {
     @Test
     @Tag("full")
     void loadsWhatIsThere() throws IOException, UnusableFileException {
-        for (int seed = 1; seed <= 12; seed++) {
+        for (int seed = 1; seed <= ProofSize.CURRENT.of(12); seed++) {
             assertLoads(RandomShop.of(seed));
         }
     }

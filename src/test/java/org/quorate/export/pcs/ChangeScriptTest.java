@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
@@ -51,7 +52,7 @@ class ChangeScriptTest {
     @Tag("full")
     void alwaysDoes() throws IOException, UnusableFileException {
         int first = Integer.getInteger("quorate.seed", 2);
-        for (int seed = first; seed < first + PAIRS; seed++) {
+        for (int seed = first; seed < first + ProofSize.CURRENT.of(PAIRS); seed++) {
             changes(RandomShop.of(seed), RandomShop.of(seed + 1000));
         }
     }

@@ -56,7 +56,7 @@ class ShippedDesignsAgreeTest {
 
     @Tag("full")
     @ParameterizedTest
-    @MethodSource("org.quorate.blueprint.BundledBlueprintsTest#combinations")
+    @MethodSource("org.quorate.blueprint.BundledBlueprintsTest#combinationsToProve")
     void eachBlueprint(Combination combination) throws Exception {
         assertAgreement(combination.create(Map.of()).design());
     }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
@@ -66,7 +67,7 @@ class HeadroomAgainstSchedulerTest {
     }
 
     static IntStream moreSeeds() {
-        return IntStream.rangeClosed(4, 40);
+        return IntStream.range(4, 4 + ProofSize.CURRENT.of(37));
     }
 
     @Tag("full")

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 
@@ -60,7 +61,7 @@ class CurrentPlacementAgreementTest {
         int uncertain = 0;
         int loops = 0;
         int first = Integer.getInteger("first", 1);
-        for (int seed = first; seed < first + Integer.getInteger("random", 1000); seed++) {
+        for (int seed = first; seed < first + Integer.getInteger("random", ProofSize.CURRENT.of(1000)); seed++) {
             for (Question question : Question.withRecoveries(seed, VERSION)) {
                 cases++;
                 try {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 
 /// The built-in scheduler, held against Pacemaker's own: on templates, examples and random clusters, from nothing, settled and after
@@ -56,7 +57,7 @@ class PlacementAgreementTest {
     @Test
     @Tag("full")
     void placesAThousandRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
-        assertAgreement(folder, IntStream.rangeClosed(1, 1000));
+        assertAgreement(folder, IntStream.rangeClosed(1, ProofSize.CURRENT.of(1000)));
     }
 
     private static void assertAgreement(Path folder, IntStream seeds) throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.template.Templates;
 
@@ -53,11 +54,11 @@ class ScoreAgreementTest {
     @Test
     @Tag("full")
     void examplesAndAThousandRandomClusters() throws IOException, InterruptedException {
-        for (Question question : Question.designs()) {
+        for (Question question : ProofSize.CURRENT.sample(Question.designs())) {
             agreement.compare(question);
         }
         assertThat(agreement.differences).isEmpty();
-        compare(IntStream.rangeClosed(1, 1000));
+        compare(IntStream.rangeClosed(1, ProofSize.CURRENT.of(1000)));
         System.out.println(agreement);
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignFile;
@@ -72,7 +73,7 @@ class ConditionLawTest {
     }
 
     static IntStream manySeeds() {
-        return IntStream.range(0, 20);
+        return IntStream.range(0, ProofSize.CURRENT.of(20));
     }
 
     static List<String> smallSamples() {
@@ -115,7 +116,7 @@ class ConditionLawTest {
     @ValueSource(strings = {"verdicts/guests-sized", "window-ship/shop-switch", "conditions/virtual-nodes"})
     void holdForEachFactOfFaultyDesigns(String name) throws IOException, UnusableFileException {
         Topology faulty = read("src/test/resources/cases/" + name + ".yaml");
-        check(faulty, 0, Integer.MAX_VALUE);
+        check(faulty, 0, ProofSize.CURRENT.of(StatedFact.in(faulty).size()));
         checkWholeDeletions(faulty, KINDS);
     }
 
@@ -131,7 +132,7 @@ class ConditionLawTest {
     @ParameterizedTest
     @MethodSource("smallSamples")
     void holdForManyFactsOfTheSamples(String sample) throws IOException, UnusableFileException {
-        check(read("samples/" + sample + ".yaml"), 1, 40);
+        check(read("samples/" + sample + ".yaml"), 1, ProofSize.CURRENT.of(40));
     }
 
     private static Topology read(String file) throws IOException, UnusableFileException {
