@@ -78,11 +78,17 @@ mirror() {
     apt-get indextargets --format '$(REPO_URI) $(ORIGIN)' 'Created-By: Packages' | sed -n 's/ Debian$//p' | grep -v security | head -n 1
 }
 
-# A Debian of its own in a folder, with the named packages; what was begun and not finished is made anew.
+root_cache=/var/cache/quorate-proofs
+
+# make_root RELEASE ROOT PACKAGE...: creates a Debian in a folder. A complete one with these packages is reused, but only for a week,
+# because Debian's packages change.
 make_root() {
     local release=$1 root=$2
     shift 2
-    [[ ! -e "$root/ready" ]] || return 0
+    if [[ -e $root/ready && $(< "$root/ready") == "$*" && -n $(find "$root/ready" -mtime -7) ]]; then
+        return
+    fi
+    rm -f -- "$root/ready"
     rm -rf --one-file-system -- "$root"
     debootstrap --variant=minbase "$release" "$root" "${DEBIAN_MIRROR:-$(mirror)}" > "$root.log" || { tail "$root.log" >&2; return 1; }
     printf '#!/bin/sh\nexit 101\n' > "$root/usr/sbin/policy-rc.d"
@@ -91,7 +97,7 @@ make_root() {
     # shellcheck disable=SC2016  # the inner shell expands these
     DEBIAN_FRONTEND=noninteractive unshare --mount sh -c 'mount -t proc proc "$0/proc" && exec chroot "$0" "$@"' "$root" \
         apt-get install -y -qq --no-install-recommends "$@" >> "$root.log"
-    touch "$root/ready"
+    echo "$*" > "$root/ready"
 }
 
 # cluster_root RELEASE ROOT: a Debian with the cluster's packages. Since Debian 13, fence-agents would add 1 GB of cloud libraries.
@@ -114,14 +120,14 @@ unpack_in() {
         for package in *.deb; do dpkg-deb --extract "$package" /; done' unpack "${@:2}"
 }
 
-# Sets roots to the folder for root file systems: RELEASES, where they stay for the next run, or else a temporary one.
+# Sets roots to the folder for root file systems, where they stay for the next run. RELEASES names another folder.
 prepare_roots() {
     packages+=(debootstrap)
     install_tools
     temporary=$(mktemp -d)
     trap 'rm -rf --one-file-system -- "$temporary"' EXIT
-    # shellcheck disable=SC2034  # the caller reads it
-    roots=${RELEASES:-$temporary}
+    roots=${RELEASES:-$root_cache/releases}
+    mkdir -p "$roots"
 }
 
 # The lab refuses root. Its tests copy the class path for this user, who downloads pacemaker-remote and so needs apt's lists.
