@@ -42,7 +42,7 @@ public enum Form {
     /// the settings of sbd, or what a node says of its machine and programs
     SURVEY, EMPTY, UNKNOWN;
 
-    private static final Pattern COROSYNC_SECTION = Pattern.compile("(?m)^[ \\t]*(?:totem|nodelist|quorum)\\s*\\{");
+    private static final Pattern COROSYNC_SECTION = Pattern.compile("(?m)^[ \\t]*+(?:totem|nodelist|quorum)\\s*\\{");
 
     public static Form of(String text) {
         int start = 0;

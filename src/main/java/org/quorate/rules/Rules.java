@@ -28,6 +28,7 @@ public final class Rules {
     /// Rules that no design can break, because they are about what an export does; tests of the exporters keep them.
     private static final List<String> KEPT_BY_EXPORTERS = List.of("REM-26", "EXP-01", "EXP-02", "EXP-03", "EXP-04", "EXP-05", "EXP-06",
             "EXP-07", "EXP-08", "EXP-09", "EXP-10", "EXP-11", "EXP-12");
+    private static final Rules BUILT_IN = own();
 
     private final List<Rule> checks;
     /// the number of built-in checks, which come first
@@ -50,7 +51,7 @@ public final class Rules {
 
     static Rules standard(ClassLoader providers) {
         try {
-            return own().with(ServiceLoader.load(RuleProvider.class, providers).stream().flatMap(provider -> provider.get().rules().stream()).toList());
+            return BUILT_IN.with(ServiceLoader.load(RuleProvider.class, providers).stream().flatMap(provider -> provider.get().rules().stream()).toList());
         } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {
             throw new UnusableRulesException(broken);
         }

@@ -46,7 +46,23 @@ final class ScalarText {
                 && text.lines().noneMatch(line -> line.endsWith(" ") || line.endsWith("\t"));
     }
 
+    /// Recognises most keys and names without the patterns, which are slow.
+    private static boolean isHarmlessName(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            boolean isLetter = next >= 'a' && next <= 'z' || next >= 'A' && next <= 'Z';
+            if (!isLetter && (i == 0 || "0123456789-_".indexOf(next) < 0)) {
+                return false;
+            }
+        }
+        // An exponent starts with e, and the other letters start the truth values and null.
+        return !text.isEmpty() && ("eyntfo".indexOf(Character.toLowerCase(text.charAt(0))) < 0 || !MISREAD.matcher(text).matches());
+    }
+
     private static boolean canBePlain(String text) {
+        if (isHarmlessName(text)) {
+            return true;
+        }
         return PLAIN.matcher(text).matches() && text.codePoints().allMatch(ScalarText::isShown)
                 && !text.contains(": ") && !text.contains(" #") && !text.endsWith(":") && !text.endsWith(" ")
                 && !(text.startsWith("-") && (text.length() == 1 || !Character.isLetterOrDigit(text.charAt(1))))

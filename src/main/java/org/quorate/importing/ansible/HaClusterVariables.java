@@ -13,7 +13,7 @@ public final class HaClusterVariables {
 
     /// Source: linux-system-roles/ha_cluster defaults/main.yml
     private static final String DEFAULT_NAME = "my-cluster";
-    private static final Pattern KEY = Pattern.compile("(?m)^[ \\t-]*[\"']?ha_cluster(?:_\\w+)?[\"']?:");
+    private static final Pattern KEY = Pattern.compile("(?m)^[ \\t-]*+[\"']?ha_cluster(?:_\\w+)?[\"']?:");
     private static final Pattern ROLE = Pattern.compile("system[-_]roles\\.ha_cluster\\b");
 
     private HaClusterVariables() {

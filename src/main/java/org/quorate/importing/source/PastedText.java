@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.finding.FileProblem;
@@ -81,8 +82,9 @@ final class PastedText {
         List<Printed> configurations =
                 latest.stream().filter(each -> each.form().isConfiguration() && each.form() != Form.PCS_STATUS).toList();
         boolean usesCommands = commandsShowMore(configurations);
+        Set<Printed> kept = Set.copyOf(latest);
         for (Printed each : printed) {
-            if (latest.contains(each) && (!usesCommands || each.form() == Form.COROSYNC && !isExcerptOrOutdated(each))) {
+            if (kept.contains(each) && (!usesCommands || each.form() == Form.COROSYNC && !isExcerptOrOutdated(each))) {
                 use(each);
             } else {
                 ledger.skipped(each.from() + 1, each.to(), usesCommands ? SkipReason.COMMAND_OUTPUT : SkipReason.SUPERSEDED);

@@ -26,7 +26,8 @@ final class ColourSheet {
         }
         ATLANTA.forEach((name, token) -> css.append("    ").append(name).append(": ").append(variable(token)).append(";\n"));
         css.append("}\n");
-        return "data:text/css;base64," + Base64.getEncoder().encodeToString(css.toString().getBytes(StandardCharsets.UTF_8));
+        // JavaFX compares this long address with the one in its cache for each node that it styles.
+        return ("data:text/css;base64," + Base64.getEncoder().encodeToString(css.toString().getBytes(StandardCharsets.UTF_8))).intern();
     }
 
     static String variable(Token token) {
