@@ -58,18 +58,15 @@ public final class RealTool {
     }
 
     public Outcome run(Path folder, List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(program.toString());
-        command.addAll(arguments);
         try {
             Path output = Files.createTempFile(folder, "tool", ".out");
             Path error = Files.createTempFile(folder, "tool", ".err");
-            Process process = new ProcessBuilder(command).directory(folder.toFile())
+            Process process = builder(arguments).directory(folder.toFile())
                     .redirectOutput(output.toFile()).redirectError(error.toFile()).start();
             process.getOutputStream().close();
             if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                Assertions.fail(command + " did not end within " + SECONDS + " seconds");
+                Assertions.fail(program + " " + arguments + " did not end within " + SECONDS + " seconds");
             }
             Outcome outcome = new Outcome(process.exitValue(), text(output), text(error));
             Files.delete(output);
@@ -81,6 +78,20 @@ public final class RealTool {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(interrupted);
         }
+    }
+
+    /// pcs, and the scripts that call it, use [PreloadedPcs].
+    private ProcessBuilder builder(List<String> arguments) {
+        boolean isPcs = program.endsWith("pcs");
+        List<String> command = new ArrayList<>(isPcs ? List.of("env", "pcs") : List.of(program.toString()));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        if (isPcs || program.endsWith("bash")) {
+            builder.environment().put("PATH", PreloadedPcs.searchPath());
+            // With this setting, each call of the runner's helper would compile all its modules again.
+            builder.environment().remove("PYTHONDONTWRITEBYTECODE");
+        }
+        return builder;
     }
 
     private static String text(Path file) throws IOException {

@@ -42,8 +42,9 @@ class OutsideTasksTest {
     @ParameterizedTest
     @ValueSource(strings = {"pcs", "pcs --style plain", "pcs --stage 1", "ansible", "report"})
     void exportsListTheTasksInOrder(String options) throws IOException {
-        assertThat(export(options).out()).contains("--stage").containsSubsequence("Before the deployment", "First task",
-                "Between stages 1 and 2", "Second task", "After the deployment", "Third task");
+        // AssertJ's containsSubsequence needs quadratic time, and a report is long.
+        assertThat(export(options).out()).contains("--stage").containsPattern(
+                "(?s)Before the deployment.*First task.*Between stages 1 and 2.*Second task.*After the deployment.*Third task");
     }
 
     @Test

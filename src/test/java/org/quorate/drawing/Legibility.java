@@ -20,12 +20,17 @@ import org.quorate.layout.Rect;
 /// A box that covers a text wholly hides it, and that is no fault.
 public final class Legibility {
 
-    private record Written(String text, Rect area) {
+    /// @param clearance where no frame may be
+    private record Written(String text, Rect area, Rect clearance) {
 
         /// Beside its letters a pixel stays free; only some of them reach below the line.
-        boolean touches(Rect edge) {
+        static Written of(String text, Rect area) {
             double height = area.height() * (text.matches(".*[gjpqy_].*") ? 0.93 : 0.72) / 0.88;
-            return shared(new Rect(area.x() - 1.3, area.y(), area.width() + 2.6, height), edge, 0.3);
+            return new Written(text, area, new Rect(area.x() - 1.3, area.y(), area.width() + 2.6, height));
+        }
+
+        boolean touches(Rect edge) {
+            return shared(clearance, edge, 0.3);
         }
     }
 
@@ -124,7 +129,7 @@ public final class Legibility {
         }
         texts.stream().filter(other -> shared(other.area, area, 0.8)).forEach(other -> fault("over " + other.text, text.text(), area));
         lines.stream().filter(line -> shared(line, area, 0.3)).forEach(_ -> fault("line under", text.text(), area));
-        Written written = new Written(text.text(), area);
+        Written written = Written.of(text.text(), area);
         edges.stream().filter(written::touches).forEach(_ -> fault("touches a frame", text.text(), area));
         texts.add(written);
     }

@@ -66,8 +66,8 @@ class PcsCommandsTest {
         Files.writeString(folder.resolve("cib.xml"), """
                 <cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0">
                 <configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>""");
-        String pcs = RealTool.require("pcs").program().toString();
-        RealTool.Outcome made = RealTool.require("bash").run(folder, "-c", script.replace("pcs -f", pcs + " -f"));
+        RealTool.require("pcs");
+        RealTool.Outcome made = RealTool.require("bash").run(folder, "-c", script);
 
         assertThat(made.exit()).as(made.said()).isZero();
         assertThat(difference(Partial.read(Files.readString(folder.resolve("cib.xml"))).design(), Partial.read(script).design())).isEmpty();

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Listings;
-import org.quorate.PreloadedPcs;
 import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.finding.Finding;
@@ -101,7 +100,7 @@ class FormLawTest {
         String script = script(new Random(seed * 7919L));
         Files.writeString(folder.resolve("script.sh"), script);
         RealTool.require("pcs");
-        RealTool.Outcome run = RealTool.require("env").run(folder, "PATH=" + PreloadedPcs.searchPath(), "bash", "-c", ON_FILES);
+        RealTool.Outcome run = RealTool.require("bash").run(folder, "-c", ON_FILES);
         assertThat(run.exit()).withFailMessage("%s%n%s", run.said(), script).isZero();
 
         CheckResult ofCib = check(read("cib.xml", "corosync.conf"));

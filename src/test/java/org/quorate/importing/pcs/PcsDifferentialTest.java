@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.PreloadedPcs;
 import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.cib.XmlElement;
@@ -152,7 +151,7 @@ class PcsDifferentialTest {
         }
         Files.writeString(folder.resolve("script"), script);
         RealTool.require("pcs");
-        RealTool.Outcome run = RealTool.require("env").run(folder, "PATH=" + PreloadedPcs.searchPath(), "bash", "script");
+        RealTool.Outcome run = RealTool.require("bash").run(folder, "script");
         assertThat(folder.resolve("0")).as(run.said()).exists();
         List<Optional<String>> results = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
