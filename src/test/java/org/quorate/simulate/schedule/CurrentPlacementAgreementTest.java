@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +62,8 @@ class CurrentPlacementAgreementTest {
         int uncertain = 0;
         int loops = 0;
         int first = Integer.getInteger("first", 1);
-        for (int seed = first; seed < first + Integer.getInteger("random", ProofSize.CURRENT.of(1000)); seed++) {
+        IntStream sample = IntStream.range(first, first + Integer.getInteger("random", ProofSize.CURRENT.of(1000)));
+        for (int seed : IntStream.concat(sample, KNOWN_SEEDS.stream().mapToInt(Integer::intValue)).distinct().toArray()) {
             for (Question question : Question.withRecoveries(seed, VERSION)) {
                 cases++;
                 try {
@@ -81,6 +83,9 @@ class CurrentPlacementAgreementTest {
         System.out.printf("%d of %d cases differ; %d more only in uncertain instances; %d have an ordering loop%n", different.size(), cases,
                 uncertain, loops);
         assertThat(different).allMatch(line -> KNOWN_SEEDS.stream().anyMatch(seed -> line.startsWith("seed " + seed + " ")));
+        for (int seed : KNOWN_SEEDS) {
+            assertThat(different).as("the differences of the listed seed %d", seed).anyMatch(line -> line.startsWith("seed " + seed + " "));
+        }
     }
 
     private Comparison compare(Question question) throws CrmSimulate.Failure {
