@@ -22,6 +22,9 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <junit.version>5.14.4</junit.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <!-- The disabled checks ask for another style, or report comparisons by identity that are intended. -->
+    <errorprone.checks>-Xep:RemoveUnusedImports:WARN -Xep:WildcardImport:WARN -Xep:BadImport:OFF -Xep:ImmutableEnumChecker:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:StringSplitter:OFF -XepOpt:UnusedMethod:ExemptingMethodAnnotations=org.testfx.framework.junit5.Start</errorprone.checks>
     <!-- JavaFX's own headless platform; for Xvfb: -Dglass="-Dprism.order=sw" -->
     <glass>-Dglass.platform=Headless -Dprism.order=sw</glass>
     <!-- A test that needs a real tool: "optional" skips it if the tool is missing, "required" fails it. -->
@@ -29,7 +32,11 @@
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
     <quorate.forks>1</quorate.forks>
-    <test.options>${glass} -Xms2g -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
+    <!-- Tests run much code briefly. With less inlining and speculation, the optimising compiler pays for itself sooner. -->
+    <jit.options>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:TypeProfileLevel=0 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:ReservedCodeCacheSize=400m</jit.options>
+    <!-- only Linux has these huge pages -->
+    <heap.options>-Xms2g -Xmx2g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.options>
+    <test.options>${glass} ${heap.options} ${jit.options} -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
     <!-- "mvn test" runs the tests in this list; "mvn verify" then runs the others. See also the profiles. -->
     <quick.list>src/test/quick-tests.txt</quick.list>
     <quick.alsoIncluded/>
@@ -106,6 +113,7 @@
     <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.xbase.lib</artifactId><version>2.45.0</version><scope>runtime</scope></dependency>
 
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><version>4.0.18</version><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><version>4.0.18</version><scope>test</scope></dependency>
@@ -141,6 +149,71 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Reads the list of the files that Spotless and Error Prone leave out. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>old-files</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <properties>oldFiles,oldSources,oldTests</properties>
+              <source>
+                list = new File(project.getBasedir(), ".ci/old-files");
+                oldFiles = java.nio.file.Files.readString(list.toPath()).trim().replaceAll("\\s+", ",");
+                oldSources = oldFiles.replace("src/main/java/", "");
+                oldTests = oldFiles.replace("src/test/java/", "");
+              </source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.11.0</version>
+        <configuration><lineEndings>UNIX</lineEndings></configuration>
+        <executions>
+          <execution>
+            <id>format</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>check</goal></goals>
+            <configuration>
+              <java>
+                <excludes>${oldFiles}</excludes>
+                <importOrder/>
+                <eclipse><version>4.41</version><file>.ci/java-format.properties</file></eclipse>
+                <replaceRegex>
+                  <name>a space between the patterns of a case, which Eclipse omits</name>
+                  <searchRegex>(\w _,)([A-Z])</searchRegex>
+                  <replacement>$1 $2</replacement>
+                </replaceRegex>
+                <forbidRegex>
+                  <name>line length</name>
+                  <searchRegex>^.{141}</searchRegex>
+                  <lintDetail>This line is longer than 140 characters.</lintDetail>
+                </forbidRegex>
+              </java>
+            </configuration>
+          </execution>
+          <!-- Spotless recommends "mvn spotless:apply". That call does not read the list of old files, so it only names the right one. -->
+          <execution>
+            <id>default-cli</id>
+            <configuration>
+              <pom>
+                <forbidRegex>
+                  <name>usage</name>
+                  <searchRegex>\A.</searchRegex>
+                  <lintDetail>To format the Java files, run: mvn -Pformat</lintDetail>
+                </forbidRegex>
+              </pom>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -156,6 +229,60 @@
             <arg>-Xlint:all,-processing,-serial,-requires-automatic</arg>
           </compilerArgs>
         </configuration>
+        <!-- New files are compiled again for Error Prone. Unlike "compile", "testCompile" does not replace the project's artifact. -->
+        <executions>
+          <execution>
+            <id>analyse-sources</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <compileSourceRoots>${project.build.sourceDirectory}</compileSourceRoots>
+              <testExcludes>${oldSources}</testExcludes>
+              <outputDirectory>${project.build.directory}/analysed-sources</outputDirectory>
+              <fork>true</fork>
+              <failOnWarning>true</failOnWarning>
+              <proc>none</proc>
+              <implicit>none</implicit>
+              <compilerArgs>
+                <arg>-J-XX:VMOptionsFile=.ci/error-prone.options</arg>
+                <arg>-Xlint:all,-classfile,-processing,-serial,-try,-unchecked</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+          <execution>
+            <id>analyse-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>testCompile</goal></goals>
+            <configuration>
+              <compileSourceRoots>${project.build.testSourceDirectory}</compileSourceRoots>
+              <testExcludes>${oldTests}</testExcludes>
+              <outputDirectory>${project.build.directory}/analysed-tests</outputDirectory>
+              <fork>true</fork>
+              <failOnWarning>true</failOnWarning>
+              <proc>none</proc>
+              <implicit>none</implicit>
+              <compilerArgs>
+                <arg>-J-XX:VMOptionsFile=.ci/error-prone.options</arg>
+                <arg>-Xlint:all,-classfile,-processing,-serial,-try,-unchecked</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.checks}</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -220,6 +347,11 @@
               <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
+          <execution>
+            <id>declared-libraries</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>analyze-only</goal></goals>
+          </execution>
           <!-- for remove_replaced_libraries in packaging/source-tree.bash -->
           <execution>
             <id>list-of-libraries</id>
@@ -252,6 +384,10 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>format</id>
+      <build><defaultGoal>build-helper:bsh-property@old-files spotless:apply@format</defaultGoal></build>
+    </profile>
     <!-- Compiles only the edited files, and not the files that use them. Build without it after a signature or constant has changed. -->
     <profile>
       <id>edit</id>

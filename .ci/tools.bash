@@ -21,11 +21,11 @@ step() {
 background=target/background-jobs
 declare -A running=()
 
-# start JOB NICENESS COMMAND...: runs steps beside the following ones, with a lower priority and in a process group of their own
+# start JOB COMMAND...: runs steps beside the following ones, in a process group of their own
 start() {
     mkdir -p "$background"
     set -m
-    (renice -n "$2" -p $BASHPID > /dev/null; "${@:3}") < /dev/null > "$background/$1" 2>&1 &
+    "${@:2}" < /dev/null > "$background/$1" 2>&1 &
     running[$1]=$!
     set +m
 }

@@ -24,7 +24,6 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
-import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 
 /// The hosts or the VMs of a design, one per row. Nodes and quorum devices without a machine are listed too.

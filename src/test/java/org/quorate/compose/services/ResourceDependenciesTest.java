@@ -6,7 +6,6 @@ import static org.quorate.compose.services.Inspected.allowed;
 import static org.quorate.compose.services.Inspected.rows;
 import static org.quorate.compose.services.Inspected.select;
 import static org.quorate.compose.services.Inspected.set;
-import static org.quorate.compose.services.Inspected.typed;
 
 import java.util.List;
 import java.util.Optional;

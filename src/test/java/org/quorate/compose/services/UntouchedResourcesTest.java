@@ -1,7 +1,6 @@
 package org.quorate.compose.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.compose.services.Inspected.nodes;
 
 import java.io.IOException;
 import java.nio.file.Files;
