@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.finding.Finding;
@@ -18,7 +17,6 @@ import org.quorate.rules.Rules;
 /// The first cluster from nothing, drawn, checked and exported with the keyboard alone: two racks with two feeds each, three cluster
 /// nodes, a remote node, two guest nodes with a web service each, a floating address beside one of them, all fenced.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class ByKeyboardTest {
 
     private TestWindow window;

@@ -28,7 +28,6 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
 import javafx.stage.Window;
 import javafx.util.Subscription;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
@@ -51,7 +50,6 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /// Proves that the window can create, change and remove every key of the design schema. The test uses commands, the inspector's
 /// controls and the canvas, and compares the written design before and after each step. A new key fails it until the window supports it.
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class EveryKeyInTheWindowTest {
 

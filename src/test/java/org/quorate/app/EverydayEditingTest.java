@@ -14,7 +14,6 @@ import javafx.scene.layout.Region;
 import javafx.stage.PopupWindow;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +36,6 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
 /// Where commands meet what is under way: typing, a drag, a mode, a design that is half drawn.
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class EverydayEditingTest {
 

@@ -47,6 +47,7 @@ import org.quorate.app.files.recovery.RecoveryFolder;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.settings.Settings;
 import org.quorate.app.settings.SettingsFile;
+import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Threads;
 import org.quorate.app.welcome.Portraits;
 import org.quorate.app.widget.theme.Theme;
@@ -112,7 +113,6 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
                 actions().run(Command.WHAT_IF_MODE);
             }
             actions().run(Command.VIEW_HARDWARE);
-            window.work().goals().setOnlyWhileShown(true);
             window.work().store().begin(Design.EMPTY);
             Region export = window.parts().area().panels().preview().content();
             ((ToggleButton) export.lookup("#export-commands")).fire();
@@ -141,7 +141,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             window.show();
             window.openPanel("palette");
             window.openPanel("problems");
-            window.openPanel("inspector");
+            // Opening the inspector would also style all its folded sections.
+            Panel inspector = window.parts().area().panels().inspector();
+            window.parts().area().frame().reveal(inspector);
+            inspector.content().requestFocus();
         });
     }
 
@@ -343,11 +346,6 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     public void fail(String name) throws TimeoutException {
         Frames.after(() -> window.fail(name));
         settle();
-    }
-
-    /// Checks the goals in every view, as the program does. Otherwise a test pays for the search only in the Goals view.
-    public void checkGoals() {
-        Frames.after(() -> window.work().goals().setOnlyWhileShown(false));
     }
 
     /// Waits until nothing is being computed.

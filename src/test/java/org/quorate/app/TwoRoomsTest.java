@@ -36,7 +36,7 @@ import org.quorate.simulate.Placement;
 /// two shared file systems each; IPMI, then PDUs. Every outlet, PDU address and first address of a range is typed.
 ///
 /// Needs a screen of 1600 x 1000. On a smaller one, the fitted canvas does not show file systems as boxes to click.
-@Tag("full")
+@Tag("xvfb")
 @ExtendWith(WindowExtension.class)
 class TwoRoomsTest {
 

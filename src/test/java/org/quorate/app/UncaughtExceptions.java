@@ -1,6 +1,5 @@
 package org.quorate.app;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -25,12 +24,6 @@ final class UncaughtExceptions {
     /// @return what was thrown since [#watch]
     List<Throwable> stop() {
         WaitForAsyncUtils.waitForAsyncFx(WITHIN, () -> Thread.currentThread().setUncaughtExceptionHandler(null));
-        return thrown.stream().filter(exception -> !isOffTheScreen(exception)).toList();
-    }
-
-    /// JavaFX's headless platform throws when it copies a window that reaches beyond its screen. No desktop runs that code.
-    private static boolean isOffTheScreen(Throwable exception) {
-        return exception instanceof IndexOutOfBoundsException && Arrays.stream(exception.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().endsWith(".HeadlessWindow") && frame.getMethodName().equals("blit"));
+        return List.copyOf(thrown);
     }
 }

@@ -43,7 +43,6 @@ public final class GoalTask {
     private Optional<Result> result = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private boolean isShown;
-    private boolean onlyWhileShown;
     private boolean isAmending;
     private List<FailureKind> shownKinds = FailureKind.SINGLE;
     /// The findings before those about goals were added.
@@ -78,12 +77,6 @@ public final class GoalTask {
 
     public void listen(Runnable listener) {
         listeners.add(listener);
-    }
-
-    /// Leaves out the search while another view is shown.
-    public void setOnlyWhileShown(boolean only) {
-        onlyWhileShown = only;
-        advance();
     }
 
     /// Returns whether the design requires anything, and the window may show the verdict.
@@ -199,7 +192,7 @@ public final class GoalTask {
     }
 
     private boolean isActive() {
-        return !isHidden.getAsBoolean() && (isShown || !onlyWhileShown);
+        return !isHidden.getAsBoolean();
     }
 
     private void restart() {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +37,6 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
 /// What a paste says of that which does not come along.
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class PastingTest {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +20,6 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class UnpastedTest {
 

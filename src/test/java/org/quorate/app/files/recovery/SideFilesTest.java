@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,6 @@ import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
 
 /// Edits that are not saved, kept beside the file against a crash.
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class SideFilesTest {
 

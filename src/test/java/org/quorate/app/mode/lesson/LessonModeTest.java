@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
@@ -19,7 +18,6 @@ import org.quorate.lesson.Lessons;
 import org.quorate.model.Element;
 
 /// What may be seen and done during a lesson, and what is kept of it.
-@Tag("full")
 @ExtendWith(WindowExtension.class)
 class LessonModeTest {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -13,7 +12,6 @@ import org.quorate.app.WindowExtension;
 
 /// Whole lessons without the mouse.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class LessonsByKeyboardTest {
 
     private static final int MOST_STOPS = 80;

@@ -7,7 +7,6 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -19,7 +18,6 @@ import org.quorate.model.Host;
 
 /// Whole lessons with the mouse; only values are typed.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class LessonsByMouseTest {
 
     private TestWindow window;

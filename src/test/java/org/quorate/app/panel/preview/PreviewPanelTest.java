@@ -43,6 +43,7 @@ class PreviewPanelTest {
     @Test
     void itFollowsTheDesign(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         window.openPanel("export");
         Frames.until(() -> script(window).contains("pcs") && script(window).contains("guest1"));
         ElementId guest = window.design().topology().all(VirtualMachine.class).findFirst().orElseThrow().id();
@@ -121,6 +122,7 @@ class PreviewPanelTest {
     @Test
     void bothPcsScriptsOpenAtTheirFirstLine(TestWindow window) throws Exception {
         window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("cluster")));
+        window.settle();
         window.run(Command.EXPORT);
         CodeArea text = window.lookup("#script").queryAs(CodeArea.class);
         assertThat(window.lookup(".format-segment").queryAllAs(ToggleButton.class)).extracting(ToggleButton::getText)
@@ -156,6 +158,7 @@ class PreviewPanelTest {
     @Test
     void aFragmentAsksForASelectionAndContainsOnlyThatGuest(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         window.run(Command.EXPORT);
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Frames.after(() -> format.setValue(format.getItems().getFirst()));
@@ -280,6 +283,7 @@ class PreviewPanelTest {
     @Test
     void aClickedLineStaysUnderThePointer(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         window.openPanel("export");
         Frames.until(() -> script(window).contains("guest4"));
         CodeArea script = window.lookup("#script").queryAs(CodeArea.class);

@@ -216,7 +216,6 @@ class GoalsViewTest {
     @Test
     void theStatusBarIsGreenOnlyForMetGoals() throws Exception {
         window.open(missed);
-        window.checkGoals();
         window.settle();
         Button status = window.lookup("#status-goals").queryButton();
         assertThat(status.getAccessibleText()).isEqualTo("Goals, failed: missed by 1 service");
@@ -261,7 +260,6 @@ class GoalsViewTest {
     @Test
     void aSavedScriptWaitsForTheVerdict() throws Exception {
         window.open(plain);
-        window.checkGoals();
         window.openPanel("export");
         window.settle();
         Path file = window.home().resolve("demo.sh");

@@ -239,7 +239,6 @@ class AnswersTest {
     @Test
     void theLinksOfTheFindingsPanelAndTheFooterEndAtTheField() throws Exception {
         window.open(design("two-rooms"));
-        window.checkGoals();
         window.settle();
         window.openPanel("problems");
         window.fire("#tell");
@@ -260,7 +259,6 @@ class AnswersTest {
     @Test
     void dependsOnShowsTheConditionsOfAService() throws Exception {
         window.open(design("two-rooms"));
-        window.checkGoals();
         window.select(window.design().topology().named(Group.class, "shop").orElseThrow().id());
         window.settle();
         fire("#depends-on .section-heading");
