@@ -3,8 +3,8 @@ package org.quorate.app;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
-/// The stage that all tests of a run share. The headless platform's screen has 1000 by 1000 pixels, and a window that reaches beyond its edge
-/// cannot be drawn there: each test puts the stage into the corner, wherever the one before has left it.
+/// The stage that all tests of a run share. The headless platform's screen has only 1000 by 1000 pixels, so each test puts the stage into
+/// the corner, wherever the one before has left it.
 public final class Stages {
 
     private Stages() {
