@@ -38,6 +38,19 @@ class CombinationsPanelTest {
     }
 
     @Test
+    void cancellingEndsTheWait(TestWindow window) throws Exception {
+        window.open(FixedDesigns.named("two-node-qdevice"));
+        window.run(Command.WHAT_IF_MODE);
+        window.settle();
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.run(Command.SWEEP_PAIRS);
+            window.fire("#status-cancel");
+        }
+        window.settle();
+        assertThat(window.labels("#combinations-state").getFirst()).startsWith("No combinations are simulated.");
+    }
+
+    @Test
     void aStorageWithUnknownImpactIsNamed(TestWindow window) throws Exception {
         window.open(TestWindow.read(Path.of("src/test/resources/cases/window/rooms-final.yaml")));
         window.run(Command.SWEEP_PAIRS);

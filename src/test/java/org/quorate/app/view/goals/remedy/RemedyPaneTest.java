@@ -32,11 +32,11 @@ class RemedyPaneTest {
     private final Design design = WeakDesigns.requiring(WeakDesigns.read("san-one-switch"), FailureKind.STORAGE);
     private final DesignSession session = new DesignSession(design, InstantSource.system());
     private final Queue<Runnable> background = new ArrayDeque<>();
+    private final Tasks tasks = new Tasks(background::add, Runnable::run);
     private final List<Edit> previewed = new ArrayList<>();
 
     private RemedyPane show() {
-        RemedyPane pane = new RemedyPane(session, new Tasks(background::add, Runnable::run), _ -> new Checker(Rules.standard()),
-                (edit, _) -> previewed.add(edit));
+        RemedyPane pane = new RemedyPane(session, tasks, _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
         GoalMatrix matrix = WeakDesigns.matrix(design);
         pane.show(matrix, matrix.cell("shop", FailureKind.STORAGE).orElseThrow());
         return pane;
@@ -65,6 +65,15 @@ class RemedyPaneTest {
     }
 
     @Test
+    void aSearchThatIsCancelledInTheStatusBarCanBeRepeated(TestWindow window) {
+        window.interact(() -> {
+            RemedyPane pane = show();
+            tasks.running().getFirst().cancelByUser();
+            assertThat(pane.lookup("#goal-fix-search")).isNotNull();
+        });
+    }
+
+    @Test
     void undoShowsTheEarlierResultWithoutASearch(TestWindow window) {
         window.interact(() -> {
             RemedyPane pane = show();
@@ -85,7 +94,7 @@ class RemedyPaneTest {
         Design rooms = WeakDesigns.read("witness-in-room");
         GoalMatrix matrix = WeakDesigns.matrix(rooms);
         window.interact(() -> {
-            RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), new Tasks(background::add, Runnable::run),
+            RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), tasks,
                     _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
             pane.askWith(facts -> facts.stream().<Node>map(each -> new Label(each.fact().label())).toList());
             pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
