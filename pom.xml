@@ -188,7 +188,7 @@
                 <eclipse><version>4.41</version><file>.ci/java-format.properties</file></eclipse>
                 <replaceRegex>
                   <name>a space between the patterns of a case, which Eclipse omits</name>
-                  <searchRegex>(\w _,)([A-Z])</searchRegex>
+                  <searchRegex>(\w _,)([A-Z])(?&lt;=^[\w., ]{1,160})</searchRegex>
                   <replacement>$1 $2</replacement>
                 </replaceRegex>
                 <forbidRegex>

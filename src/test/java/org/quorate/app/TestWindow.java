@@ -48,6 +48,7 @@ import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.settings.Settings;
 import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Tasks;
 import org.quorate.app.task.Threads;
 import org.quorate.app.welcome.Portraits;
 import org.quorate.app.widget.theme.Theme;
@@ -239,6 +240,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     public Selection selection() {
         return window.work().selection();
+    }
+
+    public Tasks tasks() {
+        return window.work().tasks();
     }
 
     public Actions actions() {

@@ -58,7 +58,7 @@ record ReleasedCall(Path release, String line, List<String> promises) {
             assertThat(answer.code()).as("exit code of the export").isEqualTo(line.startsWith("quorate diff ") ? 1 : 0);
             return promisesOfScript(folder);
         }
-        Promises found = new Promises(answer.code());
+        AnswerPromises found = new AnswerPromises(answer.code());
         if (line.endsWith("--help")) {
             found.addOptions(answer.out());
         } else if (printsJson()) {
@@ -83,7 +83,7 @@ record ReleasedCall(Path release, String line, List<String> promises) {
         RealTool.require("pcs");
         Stream<String> shell = Stream.of("HOME=" + folder, "PATH=" + PreloadedPcs.searchPath(), "bash");
         RealTool.Outcome script = RealTool.require("env").run(folder, Stream.concat(shell, words(line.split(THEN)[1], folder)).toList());
-        Promises found = new Promises(script.exit());
+        AnswerPromises found = new AnswerPromises(script.exit());
         if (line.endsWith("--help")) {
             found.addOptions(script.output());
             found.addSettings(script.output());

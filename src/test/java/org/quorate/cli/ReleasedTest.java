@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks the program's answers against those of each release. A release's `calls.txt` has calls, and below each the [Promises] of its
-/// answer. Its `keywords.txt` has its [Keywords]. More may be answered now, and nothing less.
+/// Checks the program's answers against those of each release. A release's `calls.txt` has calls, and below each its
+/// [AnswerPromises]. Its `keywords.txt` has its [Keywords]. More may be answered now, and nothing less.
 class ReleasedTest {
 
     private static List<Path> releases() throws IOException {

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import javafx.application.Platform;
+import javafx.collections.ObservableList;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
@@ -14,6 +17,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.skin.ComboBoxListViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
+import javafx.util.Subscription;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +26,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.task.RunningTask;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Components;
@@ -72,6 +77,23 @@ class CompareModeTest {
         window.settle();
         assertThat(window.lookup("#compare").tryQuery()).isEmpty();
         assertThat(window.lookup("#canvas").tryQuery()).isPresent();
+    }
+
+    @Test
+    void cancellingTheSearchForCausesKeepsTheDifferences(TestWindow window) throws Exception {
+        ObservableList<RunningTask> running = window.tasks().running();
+        CompletableFuture<RunningTask> search = new CompletableFuture<>();
+        // This queues the click before the search can report its result.
+        Subscription watching = running.subscribe(() -> running.stream().filter(task -> task.title().equals("Finding causes"))
+                .filter(search::complete).forEach(task -> Platform.runLater(task::cancelByUser)));
+        try {
+            changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        } finally {
+            Frames.after(watching::unsubscribe);
+        }
+
+        assertThat(search).isCompletedWithValueMatching(RunningTask::isCancelled);
+        assertThat(window.labels(".difference-object .label")).contains("resource db");
     }
 
     @Test

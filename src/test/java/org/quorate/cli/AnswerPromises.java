@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
@@ -13,7 +14,7 @@ import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
 
 /// Collects the parts of an answer that a script can rely on, as lines of `calls.txt`. Sentences and predicted values are omitted.
-final class Promises {
+final class AnswerPromises {
 
     private static final Pattern OPTION = Pattern.compile("(?<= )(--[a-z-]+|-[a-zA-Z])\\b");
     private static final Pattern SETTING = Pattern.compile("(?<=[ (])[A-Z]+(_[A-Z]+)+(?==)");
@@ -21,6 +22,8 @@ final class Promises {
     private static final Pattern QUESTION = Pattern.compile("(?s)\\b([A-Z]+-\\d+) .*?\n +a ");
     /// Columns with sentences, estimates or paths, of which only the name and position are promised.
     private static final Set<String> FREE_COLUMNS = Set.of("missing", "title", "text", "learn", "minutes", "design");
+    /// These columns identify a row, with the first one. A position would not, because a later release may add rows.
+    private static final Set<String> KEY_COLUMNS = Set.of("source", "destination");
     /// A later release may know more.
     private static final Set<String> NO_VALUE = Set.of("", "unknown");
     /// The further columns of a score have the sentences of the lesson's goals as their names.
@@ -31,7 +34,7 @@ final class Promises {
 
     private final Set<String> lines = new TreeSet<>();
 
-    Promises(int exitCode) {
+    AnswerPromises(int exitCode) {
         lines.add("exit " + exitCode);
     }
 
@@ -76,7 +79,7 @@ final class Promises {
         lines.add("questions " + String.join(" ", rules));
     }
 
-    /// Adds the position and name of each column, and its values, which show its meaning.
+    /// Adds the position and name of each column, and its value in each row, which shows its meaning.
     void addTable(String prefix, List<List<String>> rows) {
         List<String> header = rows.getFirst();
         for (int index = 0; index < header.size(); index++) {
@@ -87,10 +90,21 @@ final class Promises {
             }
             for (List<String> row : rows.subList(1, rows.size())) {
                 if (index < row.size() && !NO_VALUE.contains(row.get(index))) {
-                    lines.add(column + " = " + row.get(index));
+                    lines.add(column + " [" + rowKey(header, row) + "] = " + row.get(index));
                 }
             }
         }
+    }
+
+    private static String rowKey(List<String> header, List<String> row) {
+        StringJoiner key = new StringJoiner(", ");
+        for (int index = 0; index < Math.min(header.size(), row.size()); index++) {
+            String name = header.get(index);
+            if (index == 0 && !FREE_COLUMNS.contains(name) || KEY_COLUMNS.contains(name)) {
+                key.add(row.get(index));
+            }
+        }
+        return key.toString();
     }
 
     void addLessonTable(List<List<String>> rows) {
@@ -100,7 +114,7 @@ final class Promises {
     void addWorkbook(Path file) throws IOException {
         try (ReadableWorkbook workbook = new ReadableWorkbook(file.toFile())) {
             for (Sheet sheet : workbook.getSheets().toList()) {
-                addTable("sheet " + sheet.getName() + " ", sheet.read().stream().map(Promises::cells).toList());
+                addTable("sheet " + sheet.getName() + " ", sheet.read().stream().map(AnswerPromises::cells).toList());
             }
         }
     }
