@@ -25,7 +25,7 @@ public final class RealCorosync {
     private static final int SECONDS = 60;
     private static final String READY = "ready to provide service";
 
-    private final RealTool corosync = RealTool.require("corosync");
+    private final RealTool corosync = RealTool.requireAsRoot("corosync");
     private final RealTool quorumTool = RealTool.require("corosync-quorumtool");
     private final Path folder;
 

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
+import org.quorate.platform.InstalledPrograms;
 
 /// A program that tests hold our output against. Where it is not installed a test is skipped with a notice, or fails when
 /// the system property `quorate.tools` is `required`.
@@ -43,10 +43,18 @@ public final class RealTool {
         return new RealTool(found.orElseThrow());
     }
 
+    /// The same for a tool that works only for root, because it writes to a system folder.
+    public static RealTool requireAsRoot(String name) {
+        boolean isRoot = "root".equals(System.getProperty("user.name"));
+        if (!isRoot && "required".equals(System.getProperty("quorate.tools"))) {
+            Assertions.fail(name + " needs root, and -Dquorate.tools=required asks for it");
+        }
+        Assumptions.assumeTrue(isRoot, () -> name + " needs root: this comparison with the real tool is skipped");
+        return require(name);
+    }
+
     static Optional<Path> find(String name) {
-        String path = System.getenv().getOrDefault("PATH", "") + ":/usr/sbin:/sbin";
-        return Stream.of(path.split(":")).filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder, name))
-                .filter(Files::isExecutable).findFirst();
+        return InstalledPrograms.find(name);
     }
 
     public Path program() {

@@ -20,6 +20,7 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.platform.InstalledPrograms;
 import org.quorate.platform.OperatingSystem;
 
 /// What Pacemaker's and corosync's own tools say of what a design exports.
@@ -98,8 +99,9 @@ final class RealTools {
 
     private static Outcome run(Path folder, List<String> command) throws Refusal, IOException {
         Path output = folder.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().merge("PATH", "/usr/sbin:/sbin", (path, more) -> path + ":" + more);
+        List<String> located = new ArrayList<>(command);
+        InstalledPrograms.find(command.getFirst()).ifPresent(program -> located.set(0, program.toString()));
+        ProcessBuilder builder = new ProcessBuilder(located).redirectErrorStream(true).redirectOutput(output.toFile());
         Process process;
         try {
             process = builder.start();

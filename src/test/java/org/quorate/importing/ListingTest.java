@@ -269,7 +269,7 @@ class ListingTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void crmshPrintsWhatComesBack(long seed, @TempDir Path folder) throws Exception {
-        RealTool.require("crm");
+        RealTool.requireAsRoot("crm");
         XmlElement before = cib(RandomShop.of(seed));
         Files.writeString(folder.resolve("cib.xml"), XmlText.of(before));
         // crm keeps logs and caches in the home folder

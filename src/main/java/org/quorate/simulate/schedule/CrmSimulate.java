@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.platform.FileNames;
+import org.quorate.platform.InstalledPrograms;
 
 /// Pacemaker's own scheduler, asked through its command.
 public final class CrmSimulate {
@@ -44,10 +43,7 @@ public final class CrmSimulate {
     /// @param seconds how long one answer may take
     /// @return empty if the command is not installed
     public static Optional<CrmSimulate> find(long seconds) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of("/usr/sbin", "/sbin")).filter(folder -> !folder.isEmpty())
-                .flatMap(folder -> FileNames.path(folder + "/crm_simulate").stream())
-                .filter(Files::isExecutable).findFirst().map(program -> new CrmSimulate(program, seconds));
+        return InstalledPrograms.find("crm_simulate").map(program -> new CrmSimulate(program, seconds));
     }
 
     /// `crm_simulate` with its version.

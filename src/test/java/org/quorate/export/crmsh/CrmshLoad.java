@@ -35,7 +35,7 @@ public final class CrmshLoad {
     ///
     /// @return the messages of crmsh
     public static String assertLoads(Design design, Path folder) throws IOException, UnusableFileException {
-        RealTool.require("crm");
+        RealTool.requireAsRoot("crm");
         String nodes = design.topology().all(ClusterNode.class)
                 .map(node -> "<node id=\"%s\" uname=\"%s\"/>".formatted(node.nodeId().orElseThrow(), node.name()))
                 .collect(Collectors.joining());

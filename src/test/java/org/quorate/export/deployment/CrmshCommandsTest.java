@@ -48,7 +48,7 @@ class CrmshCommandsTest {
 
     @Test
     void secretsReachTheCibUnchangedOrNothingIsLoaded(@TempDir Path parent) throws IOException {
-        RealTool.require("crm");
+        RealTool.requireAsRoot("crm");
         String secret = "QUORATE-SECRET(db)";
         Deployment deployment = of(withCrmsh(shop(2)).resource("words").param("words", "passwd", secret)
                 .resource("as-xml").param("as-xml", "passwd", secret).param("as-xml", "fake", "é").design());

@@ -124,7 +124,7 @@ class ChangesByHandTest {
 
     @Test
     void neverShowsAPasswordOrWhatATerminalWouldObey() {
-        Outcome outcome = after("pcs -f $F stonith update f1 password=hunter2 && pcs -f $F resource update db pgport=$'\\u009b31m'");
+        Outcome outcome = after("pcs -f $F stonith update f1 password=hunter2 && pcs -f $F resource update db pgport=$'\\xc2\\x9b31m'");
 
         assertThat(outcome.output()).contains("- password: (secret)", "~ pgport: '\\x9b31m' -> 5432").doesNotContain("hunter2");
     }
