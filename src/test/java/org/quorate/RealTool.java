@@ -94,6 +94,7 @@ public final class RealTool {
         List<String> command = new ArrayList<>(isPcs ? List.of("env", "pcs") : List.of(program.toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
         if (isPcs || program.endsWith("bash")) {
             builder.environment().put("PATH", PreloadedPcs.searchPath());
             // With this setting, each call of the runner's helper would compile all its modules again.

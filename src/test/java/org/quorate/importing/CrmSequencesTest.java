@@ -74,6 +74,7 @@ class CrmSequencesTest {
     private void compare(List<Call> calls) throws Exception {
         Job job = new Job(folder, calls);
         Files.writeString(job.cib(), EMPTY_CLUSTER);
+        RealTool.requireAsRoot("crm");
         ForkedTool.run("crm", List.of(job), folder);
 
         String script = RandomCrmScript.PREAMBLE;
