@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
@@ -130,7 +131,8 @@ record Question(String name, ClusterState state) {
             return false;
         }
         Path file = Files.writeString(folder.resolve("cib.xml"), XmlText.of(StatusWriting.cib(state)));
-        Process process = new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S").redirectErrorStream(true).start();
+        Process process = new ProcessBuilder(RealTool.require("crm_simulate").program().toString(), "-x", file.toString(), "-S")
+                .redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return process.waitFor() != 0 && output.contains("invalid transition");
     }

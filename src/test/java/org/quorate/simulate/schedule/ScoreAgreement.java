@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.RealTool;
 import org.quorate.cib.XmlText;
 import org.quorate.model.Score;
 
@@ -38,7 +39,8 @@ final class ScoreAgreement {
     /// Returns the differences of one case.
     List<String> compare(Question question) throws IOException, InterruptedException {
         Files.writeString(file, XmlText.of(StatusWriting.cib(question.state())));
-        Process process = new ProcessBuilder("crm_simulate", "--xml-file", file.toString(), "--show-scores")
+        Process process = new ProcessBuilder(RealTool.require("crm_simulate").program().toString(), "--xml-file", file.toString(),
+                "--show-scores")
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
