@@ -34,9 +34,18 @@ public final class CorpusDesigns {
 
     /// Omits files that are not CIBs, and CIBs that the import refuses.
     public static Stream<Map.Entry<String, Design>> corpus() throws IOException {
+        return cibs(corpusFolder());
+    }
+
+    /// Returns the files of the corpus that are inputs of Pacemaker's scheduler tests.
+    public static List<Path> schedulerInputs() throws IOException {
+        return files(corpusFolder(), ".xml").filter(file -> file.getParent().endsWith("scheduler/xml")).toList();
+    }
+
+    private static Path corpusFolder() {
         String folder = System.getProperty("quorate.corpus");
         assumeTrue(folder != null, "no folder of CIBs is given with -Dquorate.corpus");
-        return cibs(Path.of(folder));
+        return Path.of(folder);
     }
 
     public static Stream<Map.Entry<String, Design>> cibs(Path folder) throws IOException {

@@ -15,6 +15,8 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Bundle;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Numbers;
+import org.quorate.model.Operation;
+import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 
 /// The typical durations of operations in ms, for predictions and the lab: the design's times, or else the agent catalogue's.
@@ -38,9 +40,11 @@ public final class OperationTimes {
         return !primitive.isRemoteConnection() && (primitive.machine().isPresent() || facts.agent(primitive).is(AgentTrait.MACHINE));
     }
 
-    /// Returns the resource that Pacemaker creates for each container of a bundle, with the bundle's id and name. It has no operations.
+    /// Returns the resource that Pacemaker creates for each container of a bundle, with the bundle's id and name. Its only operation is
+    /// the monitor that Pacemaker adds.
     public static Primitive container(Bundle bundle) {
-        return Primitive.of(bundle.id(), bundle.name(), AgentName.ocf("heartbeat", bundle.container().engine()));
+        return Primitive.of(bundle.id(), bundle.name(), AgentName.ocf("heartbeat", bundle.container().engine()))
+                .withOperationSet(Operations.of(List.of(Operation.of("monitor", "60s", Map.of()))));
     }
 
     /// Returns the time until an action has succeeded or timed out.

@@ -146,7 +146,7 @@ final class SimulateCommand implements Callable<Integer> {
             Caveats caveats = Caveats.of(start, doubts, whatIf, run.outcomes());
             Optional<Explanation> explanation = why == null ? Optional.empty() : Optional.of(explained(facts, run, why));
             if (format == Format.json) {
-                new OutcomeJson(whatIf.words(), caveats).write(run, explanation, streams.out());
+                new OutcomeJson(whatIf, caveats).write(run, explanation, streams.out());
             } else if (explanation.isPresent()) {
                 new ExplanationText(caveats, streams.text()).write(explanation.get(), run);
             } else {

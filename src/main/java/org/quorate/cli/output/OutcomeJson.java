@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.explain.Explanation;
+import org.quorate.simulate.explain.FateReasons;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
@@ -26,11 +29,13 @@ import org.quorate.text.Identifiers;
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
 public final class OutcomeJson {
 
+    private final Facts facts;
     private final EventWords words;
     private final Caveats caveats;
 
-    public OutcomeJson(EventWords words, Caveats caveats) {
-        this.words = words;
+    public OutcomeJson(WhatIf whatIf, Caveats caveats) {
+        facts = whatIf.facts();
+        words = whatIf.words();
         this.caveats = caveats;
     }
 
@@ -137,7 +142,8 @@ public final class OutcomeJson {
     }
 
     /// what changes, and why
-    private static void resources(JsonGenerator json, Outcome outcome) throws IOException {
+    private void resources(JsonGenerator json, Outcome outcome) throws IOException {
+        FateReasons reasons = FateReasons.of(facts, outcome);
         json.writeArrayFieldStart("resources");
         for (Fate fate : outcome.fates()) {
             if (fate.turn() != Turn.KEPT) {
@@ -146,7 +152,7 @@ public final class OutcomeJson {
                 text(json, "from", fate.from());
                 text(json, "to", fate.to());
                 json.writeStringField("turn", fate.turn().name().toLowerCase(Locale.ROOT));
-                json.writeStringField("why", fate.why());
+                json.writeStringField("why", reasons.text(fate));
                 text(json, "reason", fate.reason().map(FateReason::word));
                 json.writeEndObject();
             }

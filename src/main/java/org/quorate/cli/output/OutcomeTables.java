@@ -13,6 +13,7 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.explain.FateReasons;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -20,6 +21,7 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Phrase;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -53,13 +55,14 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                         .thenComparing(this::isGuestVm)
                         .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
                 .toList();
+        FateReasons reasons = FateReasons.of(whatIf.facts(), outcome);
         for (List<Fate> similar : out.folded(changes, fate -> List.of(kind(fate), isOutage.test(fate)))) {
             Fate fate = similar.getFirst();
             Optional<Downtime> time =
                     outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
             String typical = isOutage.test(fate) ? "indefinite" : time.map(Downtime::brief).orElse("none");
             row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE),
-                    unavailable.getOrDefault(fate.instance(), reason(fate)));
+                    unavailable.getOrDefault(fate.instance(), reason(fate, reasons)));
             Folds.others(similar, "resource", Fate::label).ifPresent(table::more);
         }
         table.print(out);
@@ -101,9 +104,9 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         return node.map(name -> isPromoted ? name + " (promoted)" : name).orElse("stopped");
     }
 
-    private String reason(Fate fate) {
-        return fate.reason().map(FateReason::capitalised).or(() -> Optional.of("Live migration").filter(_ -> fate.turn() == Turn.MIGRATED))
-                .or(() -> fate.from().filter(outcome.after().standby()::contains).map(node -> node + " is in standby")).orElse(NONE);
+    private static String reason(Fate fate, FateReasons reasons) {
+        return fate.turn() == Turn.MIGRATED ? "Live migration: " + reasons.text(fate)
+                : reasons.phrase(fate).map(Phrase::capitalised).orElse(NONE);
     }
 
     /// The last column has the failed levels, or else the reason if a node is not fenced.

@@ -36,6 +36,13 @@ final class Exclusions {
         return Optional.of(clauses).filter(text -> !text.isEmpty());
     }
 
+    /// Returns the constraints that exclude nodes which are online.
+    static List<String> constraints(List<NodeScore> nodes) {
+        return nodes.stream().filter(node -> node.availability() == Availability.ONLINE && node.total().orElse(0) < 0)
+                .filter(node -> node.terms().stream().noneMatch(term -> term.origin() == ScoreOrigin.NODE_KIND))
+                .flatMap(node -> lowest(node).flatMap(ScoreTerm::constraint).stream()).distinct().toList();
+    }
+
     private static Cause cause(NodeScore node) {
         if (node.total().isEmpty()) {
             return new Cause(Optional.of(ScoreOrigin.OPT_IN), Optional.empty(), Availability.ONLINE);

@@ -35,6 +35,7 @@ final class Feasibility {
                 }
             }
         }
+        blockTakeovers();
         Orders orders = new Orders(work, this);
         Stops stops = new Stops(work, this, fencing);
         do {
@@ -47,6 +48,22 @@ final class Feasibility {
         Restarts restarts = new Restarts(work, this);
         new StalledActions(work, this, fencing, restarts).block();
         return new Conclusion(work, this, fencing, stops, restarts).assignment();
+    }
+
+    /// No instance of a clone is promoted while its promoted instance may still run on a node that cannot be fenced.
+    private void blockTakeovers() {
+        for (Rsc rsc : work.rscs) {
+            if (rsc.item.isPrimitive() && rsc.role == Role.PROMOTED && fencing.unfenced(rsc) >= 0) {
+                blockNewPromotions(rsc.top());
+            }
+        }
+    }
+
+    private void blockNewPromotions(Rsc rsc) {
+        rsc.children.forEach(this::blockNewPromotions);
+        if (rsc.children.isEmpty() && rsc.role != Role.PROMOTED) {
+            blockPromotion(rsc);
+        }
     }
 
     /// what cannot be stopped where it is does not start elsewhere
@@ -214,7 +231,11 @@ final class Feasibility {
         return rsc.children.isEmpty() ? rsc.assigned >= 0 && blocked[rsc.item.index] : rsc.children.stream().anyMatch(this::isBlocked);
     }
 
+    /// An instance that has failed and is blocked would have to be promoted again, and cannot be.
     private boolean promotes(Rsc rsc) {
+        if (rsc.children.isEmpty() && rsc.failed && rsc.blocked) {
+            return false;
+        }
         return rsc.children.isEmpty() ? isPromoted(rsc) || !rsc.managed && rsc.role == Role.PROMOTED : rsc.children.stream().allMatch(this::promotes);
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /// What can be fenced, and what stays where it is because its node cannot be. Where all devices of a lost node fail, the scheduler does not know: it plans
 /// its fencing again and again, and what needs no fencing goes on meanwhile.
@@ -43,15 +44,26 @@ final class FencingReach {
     }
 
     /// Whether the fencing of some node is planned and fails, so that nothing comes of what is planned for afterwards: every start, and every promotion,
-    /// of a resource that requires fencing. A remote node that has just been lost is noticed only when others have been fenced and their resources started.
+    /// of a resource that requires fencing.
     boolean holdsUp() {
         for (int node = 0; node < work.nodes; node++) {
-            Item connection = work.problem.connections[node];
-            if (isFencedInVain(node) && (connection == null || !work.rsc(connection).isActive())) {
+            if (isFencedInVain(node) && !isNoticedLate(node)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// A remote node that fails together with cluster nodes is noticed only when those have been fenced and their resources started.
+    private boolean isNoticedLate(int node) {
+        Item item = work.problem.connections[node];
+        if (item == null || !work.rsc(item).isActive()) {
+            return false;
+        }
+        if (isStranded(node) && !work.marks(work.rsc(item)).contains(Activity.Mark.NOWHERE)) {
+            return false;
+        }
+        return IntStream.range(0, work.nodes).anyMatch(other -> work.problem.connections[other] == null && work.standing.unclean[other]);
     }
 
     /// a remote node stays lost also when nothing is connected to it any more

@@ -24,7 +24,12 @@ public final class RecordedRun {
 
     /// Records a resource or instance, everything in the same group, clone or bundle, and the dependents that add to their scores.
     public static RecordedRun of(ClusterState state, String resource) {
-        Set<String> own = outermost(state, Stream.of(resource));
+        return of(state, Set.of(resource));
+    }
+
+    /// The same for several resources, in one run.
+    public static RecordedRun of(ClusterState state, Set<String> resources) {
+        Set<String> own = outermost(state, resources.stream());
         RecordedRun run = new RecordedRun(state, item -> own.contains(item.id), Set.of());
         Stream<NodeScore> scores = run.work.recorder.placement().values().stream().flatMap(each -> each.nodes().stream());
         Set<String> dependents = outermost(state, Stream.concat(scores, run.promotion().stream()).flatMap(score -> score.terms().stream())

@@ -255,6 +255,16 @@ public final class SchedulingProblem {
         return items.stream().filter(item -> item.isPrimitive() && item.isWithin(resource)).map(item -> item.id).toList();
     }
 
+    /// Returns the instances that fail if a resource does: those of its primitives, or the containers of a bundle without a primitive.
+    public List<String> serviceInstances(String resource) {
+        Item item = byId.get(resource);
+        if (item != null && item.variant == Variant.BUNDLE) {
+            return item.replicas.stream().map(replica -> replica.described(item, 0))
+                    .map(replica -> replica.service().orElse(replica.container())).toList();
+        }
+        return instances.containsKey(resource) ? instances(resource) : instancesWithin(resource);
+    }
+
     /// Returns the bundle replica that an instance is a part of.
     public Optional<BundleReplica> replicaOf(String instance) {
         Item part = byId.get(instance);

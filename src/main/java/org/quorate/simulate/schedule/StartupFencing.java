@@ -3,12 +3,14 @@ package org.quorate.simulate.schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.model.ClusterNode;
@@ -18,7 +20,8 @@ import org.quorate.model.ClusterNode;
 /// Source: lib/pengine/unpack.c (`handle_startup_fencing`), lib/pacemaker/pcmk_sched_fencing.c (`pcmk__order_vs_unfence`)
 public final class StartupFencing {
 
-    /// Older versions assume that a remote node is unfenced when its watchdog timeout has expired. An unknown version counts as older.
+    /// Older versions assume that a remote node is unfenced when its watchdog timeout has expired. [#gap] reports
+    /// that an unknown version is taken as older.
     private static final String WATCHDOG_CANNOT_UNFENCE_SINCE = "2.1.8";
 
     private StartupFencing() {
@@ -32,7 +35,8 @@ public final class StartupFencing {
     /// Returns the primitives that never start, by name. One node without unfencing blocks all nodes, because starts wait for its probes.
     static Map<String, Reason> blocked(Facts facts, FreshStart planned) {
         SchedulingProblem problem = planned.problem();
-        List<SchedulerNode> remotes = problem.options.unfencing() ? remotesWithoutUnfencing(facts, planned) : List.of();
+        List<SchedulerNode> remotes = problem.options.unfencing() ?
+                remotesWithoutUnfencing(facts, planned, facts.version().isAtLeast(WATCHDOG_CANNOT_UNFENCE_SINCE)) : List.of();
         boolean fencingFails = facts.strays().stream().anyMatch(node -> failsFor(facts, node));
         boolean unfencingFails =
                 problem.options.unfencing() && facts.nodes().clusterNodes().stream().anyMatch(node -> lacksDevice(facts, node.name()));
@@ -50,14 +54,27 @@ public final class StartupFencing {
         return blocked;
     }
 
+    /// Returns the assumption about an inexact version, if it decides whether resources start.
+    public static Optional<Gap> gap(Facts facts) {
+        boolean isOpen = facts.version().mayBe(WATCHDOG_CANNOT_UNFENCE_SINCE) && !facts.version().isAtLeast(WATCHDOG_CANNOT_UNFENCE_SINCE);
+        if (!isOpen || RemoteWatchdogs.of(facts).isEmpty()) {
+            return Optional.empty();
+        }
+        FreshStart planned = FreshStart.unblocked(facts);
+        boolean decides = planned.problem().options.unfencing() && remotesWithoutUnfencing(facts, planned, false).isEmpty()
+                && !remotesWithoutUnfencing(facts, planned, true).isEmpty();
+        return !decides ? Optional.empty() : Optional.of(new Gap("whether a watchdog unfences a remote node", "yes, as in 2.1.5",
+                ("Assuming that a watchdog unfences remote nodes. From Pacemaker %s, starts wait for a device that can unfence them. "
+                        + "Specify the exact Pacemaker version in the design").formatted(WATCHDOG_CANNOT_UNFENCE_SINCE)));
+    }
+
     /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `is_watchdog_fencing`); observed with 2.1.5 and 3.0.0
-    private static List<SchedulerNode> remotesWithoutUnfencing(Facts facts, FreshStart planned) {
+    private static List<SchedulerNode> remotesWithoutUnfencing(Facts facts, FreshStart planned, boolean needsDevice) {
         Fencing fencing = facts.fencing();
         if (!fencing.isEnabled() || !fencing.isKnown() || fencing.devices().isEmpty() || StartProbes.areDisabled(planned.problem())) {
             return List.of();
         }
-        Set<Node> unfencedByWatchdog =
-                facts.version().isAtLeast(WATCHDOG_CANNOT_UNFENCE_SINCE) ? Set.of() : Set.copyOf(RemoteWatchdogs.of(facts));
+        Set<Node> unfencedByWatchdog = needsDevice ? Set.of() : Set.copyOf(RemoteWatchdogs.of(facts));
         return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !unfencedByWatchdog.contains(node))
                 .filter(node -> fencing.covering(node.name()).noneMatch(StartupFencing::unfencesRemoteNode))
                 .flatMap(node -> planned.problem().node(node.name()).stream())

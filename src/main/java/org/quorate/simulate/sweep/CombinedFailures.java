@@ -3,6 +3,7 @@ package org.quorate.simulate.sweep;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
 import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
@@ -37,7 +39,8 @@ public final class CombinedFailures {
     record Effect(Failure failure, List<Node> endangered) {
     }
 
-    private record Loss(Footprint footprint, List<String> services) {
+    /// @param strandsRemote whether the scheduler fences a further remote node. The services then depend on whether that succeeds
+    private record Loss(Footprint footprint, List<String> services, boolean strandsRemote) {
     }
 
     private final SingleFailures singles;
@@ -117,11 +120,13 @@ public final class CombinedFailures {
     private Effect predict(List<Event> events, FencingPlan plan) {
         boolean mayHang = plan.warnings().stream()
                 .anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
-        if (needsOutcome || mayHang || equivalents.mayCutPaths(plan)) {
+        Optional<List<String>> unplaced =
+                needsOutcome || mayHang || equivalents.mayCutPaths(plan) ? Optional.empty() : lost(plan.situation());
+        if (unplaced.isEmpty()) {
             FencingPlan exact = plan.failures().condition().paths().failedMonitors().isEmpty() ? plan : whatIf.plan(events);
             return new Effect(singles.simulate(events, exact).of(events), endangered(exact));
         }
-        List<String> lost = lost(plan.situation());
+        List<String> lost = unplaced.get();
         Map<String, Integer> spare = Map.of();
         if (withReserves && plan.isQuorate()) {
             Map<String, Integer> demand = singles.capacity().demand(() -> whatIf.place(whatIf.running(), plan.situation()));
@@ -138,23 +143,28 @@ public final class CombinedFailures {
         return unfenceable.after(plan.failures().outage(), singles.survivors(plan), votes);
     }
 
-    private List<String> lost(Situation situation) {
+    /// Returns nothing if the placement alone does not tell.
+    private Optional<List<String>> lost(Situation situation) {
         // A stopped device changes the balance of the nodes, which matters where a move can block or displace a service.
         boolean ignoresDevices = equivalents.ties().isLoose() && (situation.stuck().isEmpty() || !situation.quorum());
         Situation asked = ignoresDevices ? situation.without(devices) : situation;
         Footprint footprint = equivalents.footprint(asked);
-        Lazy<Loss> own = new Lazy<>(() -> new Loss(footprint, unplaced(asked)));
+        Lazy<Loss> own = new Lazy<>(() -> unplaced(footprint, asked));
         Loss simulated = placed.computeIfAbsent(equivalents.placementKey(footprint, asked), _ -> own).get();
-        return singles.counterparts(simulated.services(), simulated.footprint(), footprint);
+        return simulated.strandsRemote() ? Optional.empty()
+                : Optional.of(singles.counterparts(simulated.services(), simulated.footprint(), footprint));
     }
 
-    private List<String> unplaced(Situation situation) {
+    private Loss unplaced(Footprint footprint, Situation situation) {
         ActiveMembers active = new ActiveMembers(whatIf.running().running().problem());
-        whatIf.place(whatIf.running(), situation).places().forEach((instance, place) -> {
+        Assignment assignment = whatIf.place(whatIf.running(), situation);
+        assignment.places().forEach((instance, place) -> {
             if (place.runs() && !situation.silent().contains(instance)) {
                 active.add(instance, place.role() == Role.PROMOTED);
             }
         });
-        return singles.units().stream().filter(unit -> !active.missing(unit, expected).isEmpty()).map(Services.Unit::name).toList();
+        List<String> services =
+                singles.units().stream().filter(unit -> !active.missing(unit, expected).isEmpty()).map(Services.Unit::name).toList();
+        return new Loss(footprint, services, !assignment.fenced().stream().allMatch(situation::isAbsent));
     }
 }

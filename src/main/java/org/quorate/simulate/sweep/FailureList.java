@@ -3,6 +3,7 @@ package org.quorate.simulate.sweep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,6 +12,7 @@ import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.model.Bundle;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -22,6 +24,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
+import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
@@ -137,12 +140,20 @@ public final class FailureList {
     }
 
     private List<Event> crashes(ClusterCondition condition) {
-        return Services.of(facts).units().stream().flatMap(unit -> facts.resources().primitives(unit.resource()))
-                .filter(primitive -> !Actions.isRestartedByOther(primitive) || Actions.monitors(primitive).findAny().isPresent())
-                .flatMap(primitive -> crashes(primitive, condition)).toList();
+        return Services.of(facts).units().stream().flatMap(unit -> crashes(unit.resource(), condition)).toList();
     }
 
-    private Stream<Event> crashes(Primitive primitive, ClusterCondition condition) {
+    private Stream<Event> crashes(Resource service, ClusterCondition condition) {
+        if (service instanceof Bundle && facts.resources().primitives(service).findAny().isEmpty()) {
+            return condition.running().problem().serviceInstances(service.name()).stream().map(condition.placement()::get)
+                    .filter(Objects::nonNull).distinct().map(node -> new Event.Crash(Part.of(service.id()), Optional.of(node)));
+        }
+        return facts.resources().primitives(service)
+                .filter(primitive -> !Actions.isRestartedByOther(primitive) || Actions.monitors(primitive).findAny().isPresent())
+                .flatMap(primitive -> crashesOfInstances(primitive, condition));
+    }
+
+    private Stream<Event> crashesOfInstances(Primitive primitive, ClusterCondition condition) {
         Part part = Part.of(primitive.id());
         Set<String> nodes = condition.running().roles(primitive.name()).keySet();
         if (nodes.size() < 2) {

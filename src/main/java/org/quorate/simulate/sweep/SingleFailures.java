@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
@@ -21,6 +22,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
@@ -34,9 +36,10 @@ import org.quorate.simulate.whatif.reach.Unavailable;
 public final class SingleFailures {
 
     /// @param demand      the utilization that is placed on the cluster nodes
+    /// @param stranded    the remote nodes that only the scheduler finds must be fenced, and that the plan therefore lacks
     /// @param isShareable whether it holds for equivalent failures. Reasons and doubts contain names, so they prevent that
     private record Simulation(Footprint footprint, List<String> lost, Map<String, String> unavailable, Map<String, ServiceEffect> effects,
-            Map<String, Integer> demand, RecoveryTimes times, boolean isShareable) {
+            Map<String, Integer> demand, RecoveryTimes times, List<FencingOutcome> stranded, boolean isShareable) {
     }
 
     /// The first failure with each outcome. Threads race for that, but a later search must ask for the same kept predictions.
@@ -126,7 +129,9 @@ public final class SingleFailures {
             simulation.effects().forEach((name, effect) -> effects.put(simulation.footprint().counterpart(name, footprint), effect));
         }
         List<String> lost = counterparts(simulation.lost(), simulation.footprint(), footprint);
-        return new Failure(events, plan.isQuorate(), stuck(plan), lost, simulation.unavailable(),
+        Stream<String> stranded = simulation.stranded().stream().filter(each -> !each.possible()).map(FencingOutcome::node);
+        return new Failure(events, plan.isQuorate(), Stream.concat(stuck(plan).stream(), stranded).toList(), lost,
+                simulation.unavailable(),
                 capacity.of(survivors(plan), lost, simulation.demand()), Optional.of(simulation.times()), effects);
     }
 
@@ -151,10 +156,16 @@ public final class SingleFailures {
             }
         }
         Map<String, ServiceEffect> effects = reader.of(outcome, impact.results());
-        boolean isShareable = unavailable.isEmpty() && effects.values().stream().allMatch(effect -> effect.doubt().isEmpty())
+        List<FencingOutcome> stranded = outcome.fenced().stream().filter(each -> isStranded(each, plan, outcome)).toList();
+        boolean isShareable = stranded.isEmpty() && unavailable.isEmpty() && effects.values().stream().allMatch(effect -> effect.doubt().isEmpty())
                 && Collections.disjoint(equivalents.abandonedNodes(plan), outcome.after().placement().values());
         return new Simulation(footprint, lost, unavailable, effects, capacity.demand(() -> outcome.decision().assignment()),
-                RecoveryTimes.of(outcome, impact), isShareable);
+                RecoveryTimes.of(outcome, impact), stranded, isShareable);
+    }
+
+    private static boolean isStranded(FencingOutcome fencing, FencingPlan plan, Outcome outcome) {
+        return outcome.decision().problem().isConnection(fencing.node()) && outcome.decision().first().fenced().contains(fencing.node())
+                && !plan.situation().isAbsent(fencing.node());
     }
 
     /// Returns the corresponding services of an equivalent failure, in the order of the design.

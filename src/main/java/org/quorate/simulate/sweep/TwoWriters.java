@@ -37,11 +37,12 @@ public final class TwoWriters {
     }
 
     static Set<String> after(Facts facts, Outcome outcome) {
-        boolean isSplitBrain = outcome.warnings().contains(new Warning.NobodyCanFence());
+        Stream<String> inEachPartition = outcome.warnings().stream()
+                .flatMap(warning -> warning instanceof Warning.NobodyCanFence split ? split.twice().stream() : Stream.empty());
         boolean isUnfenced = outcome.warnings().stream().anyMatch(each -> each.danger() == Warning.Danger.TWICE);
-        return withGuests(facts, outcome.after(), outcome.fates().stream()
-                .filter(fate -> isSplitBrain || (takesOver(fate) && (isUnfenced || writesBeforeFencing(facts, outcome, fate))))
-                .map(Fate::resource));
+        Stream<String> takenOver = outcome.fates().stream()
+                .filter(fate -> takesOver(fate) && (isUnfenced || writesBeforeFencing(facts, outcome, fate))).map(Fate::resource);
+        return withGuests(facts, outcome.after(), Stream.concat(inEachPartition, takenOver));
     }
 
     private static boolean takesOver(Fate fate) {

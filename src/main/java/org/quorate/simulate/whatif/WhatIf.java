@@ -35,6 +35,7 @@ import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.simulate.schedule.StartupFencing;
 import org.quorate.simulate.schedule.StoppedByFailure;
 import org.quorate.simulate.schedule.VersionCaveats;
 import org.quorate.simulate.whatif.event.Event;
@@ -303,7 +304,7 @@ public final class WhatIf implements Baseline {
         Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
                 .map(Fate::resource).collect(Collectors.toSet());
         return Stream.of(startGaps.stream(), facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(),
-                PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
+                PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(), StartupFencing.gap(facts).stream(),
                 PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 PredictionCaveats.in(facts, outcomes))
@@ -370,6 +371,9 @@ public final class WhatIf implements Baseline {
         } while (reach.rejects(decision.assignment()));
         FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced(),
                 RemoteConsequences.fencedAtStartup(facts, required, events));
+        if (!plan.situation().stuck().equals(required.situation().stuck())) {
+            decision = placementStage.decide(plan.failures(), plan.situation(), events);
+        }
         Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);
         Timeline.Result timeline = timeline(before, course);
         return placementStage.afterAbort(course, timeline.postponed()).filter(second -> !reach.rejects(second.decision().assignment()))

@@ -2,12 +2,16 @@ package org.quorate.simulate.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Gap;
+import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.WhatIf;
 
 /// Tests which kinds of fencing can unfence a remote node.
 class RemoteUnfencingTest {
@@ -41,6 +45,16 @@ class RemoteUnfencingTest {
         Designs designs = needsUnfencing().sbd("/dev/sdc").property("stonith-watchdog-timeout", "10");
 
         assertThat(webStarts(version, designs)).isEqualTo(starts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.1, true", "2.1.7, false", "2.1.8, false"})
+    void anInexactVersionIsAStatedAssumption(String version, boolean isStated) {
+        Design design = Versioned.to(version, needsUnfencing().sbd().property("stonith-watchdog-timeout", "10").design());
+
+        List<Gap> gaps = WhatIf.of(Facts.of(design.topology())).gaps(List.of());
+
+        assertThat(gaps.stream().anyMatch(gap -> gap.option().contains("unfences"))).isEqualTo(isStated);
     }
 
     private static Designs needsUnfencing() {

@@ -128,7 +128,7 @@ class PartedNetworkTest {
         play.then("split:node1/node4/node2+node3");
         Outcome again = play.then("split:node1+node4/node2+node3");
         assertThat(Play.partitions(again)).as("they no longer remember node2").isEqualTo("node1,node4+ node2,node3+");
-        assertThat(Play.dangers(again)).isEqualTo("TWICE");
+        assertThat(again.warnings()).as("neither half starts anything without fencing").containsExactly(new Warning.NobodyCanFence(List.of()));
     }
 
     @Test

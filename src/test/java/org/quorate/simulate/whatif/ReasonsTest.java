@@ -37,7 +37,7 @@ class ReasonsTest {
                 new FateReason.TakenAlong("web"),
                 new FateReason.StoppedByHolder("node1"),
                 new FateReason.NodeGone("it.example", FateReason.Absence.GONE),
-                new FateReason.CloneRunsOn("node1", FateReason.Absence.GONE, 3, Optional.empty()),
+                new FateReason.Outscored(), new FateReason.CloneRunsOn("node1", FateReason.Absence.GONE, 3, Optional.empty()),
                 new FateReason.TakesOver("db:0", "node1"), new FateReason.PromotedElsewhere("db:0", "node1"));
 
         assertThat(all).extracting(Object::getClass).as("all reasons").isEqualTo(List.of(FateReason.class.getPermittedSubclasses()));
@@ -45,7 +45,7 @@ class ReasonsTest {
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
                 "started-in-vain", "timed-out", "not-rejoined", "recovered", "unnoticed", "left-blocked", "loss-ignored", "machine-dead",
                 "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
-                "stopped-by-holder", "node-gone", "clone-runs-on", "takes-over", "promoted-elsewhere");
+                "stopped-by-holder", "node-gone", "score", "clone-runs-on", "takes-over", "promoted-elsewhere");
         assertThat(all).extracting(FateReason::text).doesNotHaveDuplicates()
                 .contains("the partition has no quorum, so its nodes are fenced", "node1 is down; 3 other instances continue");
         assertThat(all).extracting(FateReason::capitalised).as("a name keeps its spelling")
@@ -90,7 +90,7 @@ class ReasonsTest {
     void ofWarnings() {
         List<Warning> all = List.of(new Warning.UnstableMembership(),
                 new Warning.Disagreement(new org.quorate.simulate.quorum.Reason(Key.DISAGREEMENT, List.of("node1"))),
-                new Warning.FencingDisabled(NODES), new Warning.NobodyCanFence(), new Warning.OnlyOneCanFence(NODES),
+                new Warning.FencingDisabled(NODES), new Warning.NobodyCanFence(NODES), new Warning.OnlyOneCanFence(NODES),
                 new Warning.OneFencesFirst(NODES), new Warning.FencingRace(NODES), new Warning.RandomRace(NODES),
                 new Warning.NotReset(NODES, Warning.NotReset.Cause.SLOW_QUORUM_DEVICE), new Warning.RemoteMayReset(NODES),
                 new Warning.Pretended(NODES, true), new Warning.StorageWaits(NODES),

@@ -143,8 +143,7 @@ public final class StepGoals {
         List<Outcome> steps = Stream.concat(past.stream(), Stream.of(outcome)).toList();
         boolean isReturn = ServiceEffects.endsWithReturn(steps);
         int failing = steps.size() - (isReturn ? 2 : 1);
-        List<Event> earlier =
-                steps.stream().limit(failing).flatMap(step -> step.events().stream()).filter(StepGoals::reducesCluster).toList();
+        List<Event> earlier = lastingEvents(steps.subList(0, failing));
         boolean isMaintenance = earlier.size() == 1 && Maintenance.of(whatIf.facts()).beginsWith(earlier.getFirst());
         if (!earlier.isEmpty() && !isMaintenance) {
             return List.of();
@@ -184,6 +183,27 @@ public final class StepGoals {
             }
         }
         return results;
+    }
+
+    /// Returns the events that have reduced the cluster since it was last restored.
+    private List<Event> lastingEvents(List<Outcome> steps) {
+        List<Event> lasting = new ArrayList<>();
+        for (Outcome step : steps) {
+            step.events().stream().filter(StepGoals::reducesCluster).forEach(lasting::add);
+            if (step.events().stream().allMatch(StepGoals::restores) && step.after().hasSameAbsences(whatIf.running())) {
+                lasting.clear();
+            }
+        }
+        return lasting;
+    }
+
+    private static boolean restores(Event event) {
+        return switch (event) {
+            case Event.Return _, Event.Join _ -> true;
+            case Event.Standby standby -> !standby.on();
+            case Event.Maintenance maintenance -> !maintenance.on();
+            default -> false;
+        };
     }
 
     /// A move does not, and neither does the return of a primary or a node that the move has stopped.

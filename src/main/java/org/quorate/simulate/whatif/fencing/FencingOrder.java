@@ -65,9 +65,14 @@ public final class FencingOrder {
         List<Duty> result = new ArrayList<>();
         for (Duty duty : ordered) {
             Optional<Node> before = result.stream().filter(other -> !other.outlook().possible())
-                    .map(Duty::target).filter(other -> other.isClusterNode() || known.contains(other.name()) || !duty.target().isClusterNode()).findFirst();
+                    .filter(other -> isKnownAtOnce(other, known) || !duty.target().isClusterNode()).map(Duty::target).findFirst();
             result.add(before.map(duty::behind).orElse(duty));
         }
         return result;
+    }
+
+    /// The scheduler fences a stranded remote node in the same transition as the holder of its connection.
+    private static boolean isKnownAtOnce(Duty duty, Set<String> known) {
+        return duty.target().isClusterNode() || duty.cause() == FencingPlan.Cause.STRANDED || known.contains(duty.target().name());
     }
 }

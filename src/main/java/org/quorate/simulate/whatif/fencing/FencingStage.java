@@ -109,6 +109,9 @@ public final class FencingStage {
         waiting(before, perPartition, duties, warnings);
         Situation situation = situation(before, outage, failures, wereUp, winner.isPresent() ? membership.partitions().get(winner.getAsInt()) : up,
                 winner.isPresent(), duties, silent);
+        if (!unfenced.isEmpty()) {
+            situation = situation.withFencing(unfenced.stream().map(Node::name).toList(), List.of());
+        }
         return new FencingPlan(failures, membership, acting, winner, duties, unfenced, situation, warnings);
     }
 
@@ -124,11 +127,15 @@ public final class FencingStage {
                     .forEach(remote -> duties.add(plan.failures().condition(), remote, partition, FencingPlan.Cause.STRANDED,
                             plan.failures().outage(), all));
         }
-        List<String> fenced = all.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
         List<Warning> warnings = new ArrayList<>(plan.warnings());
         selfReset.sparedRemotes(all.subList(plan.duties().size(), all.size()), plan.failures().outage()).ifPresent(warnings::add);
-        return new FencingPlan(plan.failures(), plan.membership(), plan.acting(), plan.winner(), all, plan.unfenced(),
-                plan.situation().withGone(fenced), warnings);
+        boolean strands = all.stream().anyMatch(duty -> duty.cause() == FencingPlan.Cause.STRANDED);
+        List<Duty> ordered = strands ? order.inTurn(all, plan.failures().condition().stuck()) : all;
+        List<String> fenced = ordered.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
+        List<String> unfenced = ordered.stream().filter(duty -> !duty.isPossible() && duty.cause() != FencingPlan.Cause.DISABLED)
+                .map(duty -> duty.target().name()).toList();
+        return new FencingPlan(plan.failures(), plan.membership(), plan.acting(), plan.winner(), ordered, plan.unfenced(),
+                plan.situation().withFencing(fenced, unfenced), warnings);
     }
 
     private void waiting(ClusterCondition before, List<PartitionVotes> partitions, List<Duty> duties, List<Warning> warnings) {

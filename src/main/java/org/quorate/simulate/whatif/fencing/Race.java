@@ -3,7 +3,9 @@ package org.quorate.simulate.whatif.fencing;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceDelays;
@@ -11,8 +13,11 @@ import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.NodePriorities;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Warning;
 
@@ -32,7 +37,8 @@ public final class Race {
     /// @param most      the longest
     /// @param failing   the typical time that its failed levels take before that
     /// @param timeouts  the longest time that they can take
-    private record Shot(int partition, long least, long most, long failing, long timeouts) {
+    /// @param pretends  whether a device reports a success without fencing its target
+    private record Shot(int partition, long least, long most, long failing, long timeouts, boolean pretends) {
         long typical() {
             return least + failing;
         }
@@ -52,7 +58,7 @@ public final class Race {
         Shot second = shots.get(1);
         List<String> winner = members.names(partitions.get(first.partition()));
         if (first.least() == Long.MAX_VALUE) {
-            warnings.add(new Warning.NobodyCanFence());
+            warnings.add(new Warning.NobodyCanFence(startedTwice(before, shots.stream().anyMatch(Shot::pretends))));
         } else if (second.least() == Long.MAX_VALUE) {
             warnings.add(new Warning.OnlyOneCanFence(winner));
         } else if (first.isCertainlyBefore(second)) {
@@ -65,16 +71,34 @@ public final class Race {
         return first.partition();
     }
 
+    /// Returns the resources that each partition starts although it cannot fence the others. A plain clone runs in each already.
+    private List<String> startedTwice(ClusterCondition before, boolean pretends) {
+        SchedulingProblem problem = before.running().problem();
+        boolean isUnprotected = pretends || !facts.fencing().isEnabled();
+        Set<String> twice = new LinkedHashSet<>();
+        for (String instance : before.placement().keySet()) {
+            boolean isExclusive = problem.cloneOf(instance).isEmpty() || problem.isPromotable(instance);
+            boolean isInternal = problem.isConnection(instance)
+                    || facts.topology().named(Primitive.class, Assignment.resource(instance)).filter(Primitive::isFenceDevice).isPresent();
+            if (!isInternal && (isUnprotected || isExclusive && !problem.requiresFencing(instance))) {
+                twice.add(problem.configured(instance));
+            }
+        }
+        return List.copyOf(twice);
+    }
+
     private Shot shot(int self, List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage) {
         List<Node> shooters = members.nodes(partitions.get(self));
         long least = Long.MAX_VALUE;
         long most = Long.MAX_VALUE;
         List<Long> failing = new ArrayList<>();
         List<Long> timeouts = new ArrayList<>();
+        boolean pretends = false;
         for (int other : acting) {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
                 FenceAvailability.Outlook outlook =
                         facts.fenceAvailability().withPlacement(before.placement()).outlook(target, shooters, outage);
+                pretends |= outlook.possible() && facts.fencing().isPretence(outlook.devices());
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
@@ -86,7 +110,8 @@ public final class Race {
                 }
             }
         }
-        return new Shot(self, least, most, failing.stream().min(Long::compare).orElse(0L), timeouts.stream().min(Long::compare).orElse(0L));
+        return new Shot(self, least, most, failing.stream().min(Long::compare).orElse(0L),
+                timeouts.stream().min(Long::compare).orElse(0L), pretends);
     }
 
     /// It protects the node that runs what matters most, and only from a partition of at most half of the nodes.

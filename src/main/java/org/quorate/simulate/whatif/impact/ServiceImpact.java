@@ -158,7 +158,8 @@ public final class ServiceImpact {
     private static Optional<String> risk(Warning warning) {
         return switch (warning) {
             case Warning.RandomRace _ -> Optional.of("the impact depends on a fence race");
-            case Warning.NobodyCanFence _ -> Optional.of("resources may run twice");
+            case Warning.NobodyCanFence split ->
+                    Optional.of(split.twice().isEmpty() ? "recovery is blocked until the split ends" : "resources may run twice");
             case Warning.StopBlocked blocked -> Optional.of(Names.listed(blocked.instances(), NAMED)
                     + Count.form(blocked.instances().size(), " is", " are") + " blocked until a cleanup");
             default -> Optional.empty();

@@ -105,6 +105,6 @@ public final class Upkeep {
     }
 
     private List<String> instances(Resource resource, ClusterCondition before) {
-        return facts.resources().primitives(resource).flatMap(primitive -> before.running().problem().instances(primitive.name()).stream()).toList();
+        return before.running().problem().serviceInstances(resource.name());
     }
 }

@@ -3,10 +3,16 @@ package org.quorate.simulate.whatif.placement;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.OperationTimes;
+import org.quorate.model.Bundle;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Event;
@@ -52,6 +58,13 @@ public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> 
     public boolean isContainerAlive(String node) {
         return before().running().problem().container(node).map(container -> !plan.situation().failing().contains(container)
                 && Stream.of(container, node).map(before().placement()::get).filter(Objects::nonNull).allMatch(this::isAlive)).orElse(true);
+    }
+
+    /// Returns the primitive of an instance. That of a bundle's container has the name of the bundle.
+    public Optional<Primitive> primitive(Facts facts, String instance) {
+        return facts.resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .or(() -> decision.problem().replicaOf(instance).filter(replica -> replica.container().equals(instance))
+                        .flatMap(replica -> facts.topology().named(Bundle.class, replica.bundle())).map(OperationTimes::container));
     }
 
     /// Whether a node ran the container of a guest node or of a bundle's node.

@@ -139,6 +139,10 @@ public sealed interface FateReason {
     record NodeGone(String node, Absence absence) implements FateReason {
     }
 
+    /// The scheduler prefers another node, although its own is available. `FateReasons` names the scores.
+    record Outscored() implements FateReason {
+    }
+
     /// Its node is gone or in standby, and other instances of its clone are enough.
     ///
     /// @param others how many
@@ -182,6 +186,7 @@ public sealed interface FateReason {
             case TakenAlong _ -> "taken-along";
             case StoppedByHolder _ -> "stopped-by-holder";
             case NodeGone _ -> "node-gone";
+            case Outscored _ -> "score";
             case CloneRunsOn _ -> "clone-runs-on";
             case TakesOver _ -> "takes-over";
             case PromotedElsewhere _ -> "promoted-elsewhere";
@@ -198,7 +203,8 @@ public sealed interface FateReason {
         return phrase().capitalised();
     }
 
-    private Phrase phrase() {
+    /// Returns the text before it is formatted.
+    default Phrase phrase() {
         return switch (this) {
             case Unplaced(Reason reason) -> Phrase.of(reason.text());
             case NoPath cut -> Phrase.of("%s", cut.chain());
@@ -233,6 +239,7 @@ public sealed interface FateReason {
             case NodeGone(String node, Absence absence) -> Phrase.of("%s is %s", node, absence.words);
             case CloneRunsOn(String node, Absence absence, int others, Optional<String> only) -> Phrase.of("%s is %s; %s", node,
                     absence.words, only.map(name -> name + " continues").orElseGet(() -> others + " other instances continue"));
+            case Outscored _ -> Phrase.of("the scheduler prefers another node");
             case TakesOver(String instance, String node) -> Phrase.of("takes over from %s on %s", instance, node);
             case PromotedElsewhere(String instance, String node) -> Phrase.of("%s is promoted on %s instead", instance, node);
         };

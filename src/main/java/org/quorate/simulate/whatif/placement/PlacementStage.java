@@ -118,8 +118,22 @@ public final class PlacementStage {
         Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());
         List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate))
                 .map(fate -> withCutPath(before.paths(), fate))
-                .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).toList());
+                .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).map(fate -> withReasonForMove(plan, fate)).toList());
         return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
+    }
+
+    /// Explains a move that no failure has caused.
+    private static Fate withReasonForMove(FencingPlan plan, Fate fate) {
+        if (fate.reason().isPresent() || fate.turn() != Turn.MOVED && fate.turn() != Turn.MIGRATED) {
+            return fate;
+        }
+        String node = fate.from().orElseThrow();
+        Situation situation = plan.situation();
+        FateReason reason = situation.standby().contains(node) ? new FateReason.NodeGone(node, FateReason.Absence.STANDBY)
+                : situation.gone().contains(node) ? new FateReason.NodeGone(node, FateReason.Absence.GONE)
+                : situation.stuck().contains(node) ? new FateReason.NodeGone(node, FateReason.Absence.APART)
+                : situation.failing().contains(fate.instance()) ? new FateReason.Recovered() : new FateReason.Outscored();
+        return fate.with(fate.turn(), Optional.of(reason), fate.role());
     }
 
     /// Marks the lost parts of each bundle replica whose container is lost.

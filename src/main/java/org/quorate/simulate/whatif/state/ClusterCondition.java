@@ -59,6 +59,15 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         return members;
     }
 
+    /// Whether the same parts, nodes and tickets are unavailable in both, and no failure is left over. Resources can run elsewhere.
+    public boolean hasSameAbsences(ClusterCondition other) {
+        return absences().equals(other.absences());
+    }
+
+    private List<Object> absences() {
+        return List.of(failed, down, standby, maintenance, tickets, split, stuck, silent, former, unreachable, running.failedResources());
+    }
+
     /// Replaces the effects of cut paths.
     public ClusterCondition withPaths(PathEffects effects) {
         if (effects.equals(paths)) {

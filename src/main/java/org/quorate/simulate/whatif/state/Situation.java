@@ -96,9 +96,18 @@ public record Situation(Set<String> returned, Set<String> gone, Set<String> left
         return banned.stream().map(Assignment::resource).anyMatch(Assignment.resource(instance)::equals);
     }
 
-    public Situation withGone(List<String> nodes) {
-        Set<String> all = new HashSet<>(gone);
-        all.addAll(nodes);
-        return new Situation(returned, all, left, stuck, standby, maintenance, tickets, banned, failing, silent, quorum);
+    /// Whether a node is gone, or is lost and cannot be fenced.
+    public boolean isAbsent(String node) {
+        return gone.contains(node) || stuck.contains(node);
+    }
+
+    /// Adds nodes that are fenced, and nodes whose fencing fails.
+    public Situation withFencing(List<String> fenced, List<String> unfenced) {
+        Set<String> allGone = new HashSet<>(gone);
+        allGone.addAll(fenced);
+        unfenced.forEach(allGone::remove);
+        Set<String> allStuck = new HashSet<>(stuck);
+        allStuck.addAll(unfenced);
+        return new Situation(returned, allGone, left, allStuck, standby, maintenance, tickets, banned, failing, silent, quorum);
     }
 }

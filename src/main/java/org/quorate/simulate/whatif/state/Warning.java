@@ -26,7 +26,13 @@ public sealed interface Warning {
     }
 
     /// Several partitions go on, and none can fence another one.
-    record NobodyCanFence() implements Warning {
+    ///
+    /// @param twice the resources that a partition starts anyway, because they do not wait for real fencing
+    record NobodyCanFence(List<String> twice) implements Warning {
+
+        public NobodyCanFence {
+            twice = List.copyOf(twice);
+        }
     }
 
     /// Several partitions go on, and one of them alone can fence.
@@ -183,7 +189,7 @@ public sealed interface Warning {
         TWICE,
         /// several outcomes are possible, and nothing in the design decides between them
         CHANCE,
-        /// several partitions go on, and the design says which one survives
+        /// several partitions go on, and the design decides what becomes of them
         RACE,
         /// commits are lost, or may be
         DATA_LOSS,
@@ -203,7 +209,8 @@ public sealed interface Warning {
         return switch (this) {
             case Replicas replicas -> replicas.risk().danger();
             case Pretended(List<String> _, boolean up) -> up ? Danger.TWICE : Danger.LUCK;
-            case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
+            case FencingDisabled _, NotReset _ -> Danger.TWICE;
+            case NobodyCanFence(List<String> twice) -> twice.isEmpty() ? Danger.RACE : Danger.TWICE;
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
             case NotReconnected _, ConnectionStuck _, DisabledFenced _ -> Danger.DISCONNECTED;
@@ -253,9 +260,12 @@ public sealed interface Warning {
             case FencingDisabled(List<String> nodes) ->
                     "Fencing is disabled. Resources that start on other nodes may still be running on %s."
                             .formatted(String.join(", ", nodes));
-            case NobodyCanFence _ ->
+            case NobodyCanFence(List<String> twice) when twice.isEmpty() ->
+                    "Several partitions stay active and cannot fence each other. Each keeps the resources that it runs. "
+                            + "Recovery is blocked until an administrator ends the split.";
+            case NobodyCanFence(List<String> twice) ->
                     "Split brain: several partitions stay active and cannot fence each other. "
-                            + "Resources may run twice and corrupt their data.";
+                            + "%s may run twice and corrupt data.".formatted(Names.listed(twice, 3));
             case OnlyOneCanFence(List<String> survivor) ->
                     "Several partitions stay active. The partition of %s survives because no other partition can fence."
                             .formatted(String.join(", ", survivor));

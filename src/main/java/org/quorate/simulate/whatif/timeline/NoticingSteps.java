@@ -17,7 +17,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Totem;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -130,7 +129,7 @@ final class NoticingSteps {
             course.decision().problem().container(each.node()).filter(_ -> !crashed).ifPresent(told::add);
         }
         List<Primitive> failed = Stream.concat(situation.failing().stream(), situation.banned().stream()).distinct().filter(instance -> !told.contains(instance)).filter(course.before().placement()::containsKey).sorted()
-                .flatMap(instance -> facts.resources().find(Assignment.resource(instance)).stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .flatMap(instance -> course.primitive(facts, instance).stream())
                 .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection()).distinct().toList();
         if (failed.isEmpty()) {
             return Optional.empty();

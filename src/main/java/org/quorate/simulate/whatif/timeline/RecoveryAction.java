@@ -2,6 +2,8 @@ package org.quorate.simulate.whatif.timeline;
 
 import java.util.Locale;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Action;
+import org.quorate.simulate.schedule.Action.Task;
 import org.quorate.simulate.whatif.placement.Fate;
 
 /// What the cluster does to one instance so that it runs again.
@@ -50,6 +52,18 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
     /// The node on which it is done.
     String place() {
         return (deed.isEnd() ? fate.from() : fate.to()).orElseThrow();
+    }
+
+    /// Returns it as the transition graph names it.
+    Action action() {
+        Task task = switch (deed) {
+            case DEMOTE -> Task.DEMOTE;
+            case STOP -> Task.STOP;
+            case MIGRATE -> Task.MIGRATE;
+            case START, BOOT -> Task.START;
+            case PROMOTE -> Task.PROMOTE;
+        };
+        return new Action(task, deed == Deed.BOOT ? name() : fate.resource(), place());
     }
 
     /// Whether an order constraint means it by a word.

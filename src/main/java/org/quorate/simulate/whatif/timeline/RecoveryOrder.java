@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.timeline;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,10 @@ import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 
 /// When each action of a recovery begins: once all is over that comes before it. What is independent goes on at the same time.
@@ -38,7 +42,8 @@ final class RecoveryOrder {
     private final IdentityHashMap<RecoveryAction, When> begins = new IdentityHashMap<>();
     private final IdentityHashMap<RecoveryAction, Boolean> unmeasured = new IdentityHashMap<>();
 
-    RecoveryOrder(Facts facts, SchedulingProblem problem, List<RecoveryAction> actions) {
+    RecoveryOrder(Facts facts, Course course, List<RecoveryAction> actions) {
+        SchedulingProblem problem = course.decision().problem();
         this.facts = facts;
         this.actions = actions;
         byResource = actions.stream().collect(Collectors.groupingBy(action -> action.primitive().name()));
@@ -47,7 +52,7 @@ final class RecoveryOrder {
         byInstance.values().forEach(own -> link(own, own, (first, then) -> first.deed().compareTo(then.deed()) < 0));
         facts.resources().all().forEach(this::addParts);
         facts.startOrder().orders().forEach(this::addOrder);
-        addNodes();
+        addNodes(course);
         actions.stream().filter(RecoveryAction::isOfContainer).forEach(container -> problem.replicaOf(container.fate().instance())
                 .flatMap(BundleReplica::service).map(byInstance::get).ifPresent(inside -> addInside(container, inside)));
     }
@@ -148,6 +153,9 @@ final class RecoveryOrder {
         if (resource instanceof Clone clone) {
             List<RecoveryAction> all = of(clone);
             link(all, all, (first, then) -> first.deed().compareTo(then.deed()) < 0);
+            addLostInstances(all);
+        } else if (resource instanceof Bundle bundle) {
+            addLostInstances(of(bundle).stream().filter(action -> !action.isOfContainer()).toList());
         } else if (resource instanceof Group group) {
             List<RecoveryAction> all = of(group);
             boolean ordered = NvSet.text(group.metaAttributes(), "ordered").filter(CibBoolean::isFalse).isEmpty();
@@ -156,6 +164,15 @@ final class RecoveryOrder {
                             && (first.deed().isEnd() && first.deed().compareTo(then.deed()) < 0
                                     || ordered && isAlike(first, then) && isEarlier(group, first, then) != first.deed().isEnd()));
         }
+    }
+
+    /// A clone stops its healthy instances only when the lost ones count as stopped.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_fencing.c (`order_stop_vs_fencing`)
+    private void addLostInstances(List<RecoveryAction> ofClone) {
+        Map<Boolean, List<RecoveryAction>> stops =
+                ofClone.stream().filter(action -> action.deed() == Deed.STOP).collect(Collectors.partitioningBy(RecoveryAction::isImplied));
+        link(stops.getOrDefault(true, List.of()), stops.getOrDefault(false, List.of()), (_, _) -> true);
     }
 
     private static boolean isAlike(RecoveryAction one, RecoveryAction other) {
@@ -196,16 +213,35 @@ final class RecoveryOrder {
         };
     }
 
-    /// what runs on a remote or guest node starts once that is connected, and stops before its machine does
-    private void addNodes() {
-        Map<String, List<RecoveryAction>> byPlace = actions.stream().collect(Collectors.groupingBy(RecoveryAction::place));
+    /// A resource on a remote or guest node starts once that is connected, and stops before its VM does. If it moves there, it keeps
+    /// running until then. A remote node that has lost the holder of its connection executes nothing until it is connected again.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_remote.c (`pcmk__order_remote_connection_actions`)
+    private void addNodes(Course course) {
+        Map<String, List<RecoveryAction>> byPlace = new HashMap<>();
+        Map<String, List<RecoveryAction>> arriving = new HashMap<>();
+        for (RecoveryAction action : actions) {
+            byPlace.computeIfAbsent(action.place(), _ -> new ArrayList<>()).add(action);
+            containerHost(action, course).ifPresent(host -> byPlace.computeIfAbsent(host, _ -> new ArrayList<>()).add(action));
+            if (action.deed() == Deed.STOP && action.fate().turn() == Turn.MOVED) {
+                arriving.computeIfAbsent(action.fate().to().orElseThrow(), _ -> new ArrayList<>()).add(action);
+            }
+        }
         for (RecoveryAction bringer : actions) {
             List<RecoveryAction> inside = byPlace.getOrDefault(bringer.name(), List.of());
             if (bringer.deed() == Deed.STOP) {
                 link(inside, List.of(bringer), (first, _) -> first.deed() == Deed.STOP);
             } else if (bringer.deed() == Deed.BOOT || bringer.primitive().isRemoteConnection()) {
-                link(List.of(bringer), inside, (_, then) -> !then.deed().isEnd());
+                boolean hasLostHolder = bringer.deed() == Deed.START && bringer.fate().from().filter(course::isAlive).isEmpty();
+                link(List.of(bringer), inside, (_, then) -> !then.deed().isEnd() || hasLostHolder && !then.isImplied());
+                link(List.of(bringer), arriving.getOrDefault(bringer.name(), List.of()), (_, _) -> true);
             }
         }
+    }
+
+    /// Returns the node that runs the container in which an action is executed.
+    private static Optional<String> containerHost(RecoveryAction action, Course course) {
+        return course.decision().problem().replicaOf(action.fate().instance()).filter(_ -> !action.isOfContainer())
+                .map(replica -> course.decision().assignment().place(replica.container())).flatMap(Placed::runsOn);
     }
 }

@@ -12,7 +12,6 @@ import org.quorate.agents.AgentTime;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
-import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Prose;
@@ -51,8 +50,8 @@ final class RecoverySteps {
     /// Returns the actions with their order, before they are scheduled.
     RecoveryOrder actions(Course course) {
         List<String> fenced = course.decision().problem().nodeNames().stream().filter(node -> isFenced(node, course)).toList();
-        return new RecoveryOrder(facts, course.decision().problem(), course.fates().stream().filter(RecoverySteps::needsActions)
-                .flatMap(fate -> primitive(fate, course).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
+        return new RecoveryOrder(facts, course, course.fates().stream().filter(RecoverySteps::needsActions)
+                .flatMap(fate -> course.primitive(facts, fate.instance()).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
     }
 
     private static boolean needsActions(Fate fate) {
@@ -178,7 +177,7 @@ final class RecoverySteps {
         long delay = order.startDelay(one);
         return new TimelineStep(one.primitive().isRemoteConnection() ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
                 end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> withChange(words(lane, all, delay), lane, all, order),
-                all.stream().anyMatch(order::awaitsUnmeasuredDatabase));
+                all.stream().anyMatch(order::awaitsUnmeasuredDatabase), all.stream().map(RecoveryAction::action).toList());
     }
 
     /// The connection to a remote node is no move: the node stays where it is.
@@ -250,12 +249,6 @@ final class RecoverySteps {
 
     private static long limit(List<RecoveryAction> all) {
         return all.stream().mapToLong(RecoveryAction::limit).max().orElse(0);
-    }
-
-    private Optional<Primitive> primitive(Fate fate, Course course) {
-        return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .or(() -> course.decision().problem().replicaOf(fate.instance()).filter(replica -> replica.container().equals(fate.instance()))
-                        .flatMap(replica -> facts.topology().named(Bundle.class, replica.bundle())).map(OperationTimes::container));
     }
 
     private static List<String> names(List<RecoveryAction> all) {

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Lazy;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.schedule.Action;
 
 /// One step of what happens, with an estimate of when it begins and is done.
 ///
@@ -16,8 +17,9 @@ import org.quorate.model.ElementId;
 /// @param elements whom it is about
 /// @param words    written when they are first read. A search reads only the times
 /// @param isPartial whether the typical time lacks the recovery of a database that this step waits for; see [Downtime]
+/// @param actions   the resource actions that the step shows. A node that connects is the start of its connection
 public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, List<ElementId> elements,
-        Supplier<Words> words, boolean isPartial) {
+        Supplier<Words> words, boolean isPartial, List<Action> actions) {
 
     /// @param label     what it is, in a few words
     /// @param text      what has happened by then, as a sentence
@@ -50,11 +52,11 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
 
     public TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, List<ElementId> elements,
             Supplier<Words> words) {
-        this(kind, lane, ending, begin, typical, bound, elements, words, false);
+        this(kind, lane, ending, begin, typical, bound, elements, words, false, List.of());
     }
 
     TimelineStep withPartial(boolean lacksTime) {
-        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, words, lacksTime);
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, words, lacksTime, actions);
     }
 
     /// Returns the typical time for a table, as [Downtime#brief] does.
@@ -98,7 +100,7 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     private List<Object> values() {
-        return List.of(kind, lane, ending, begin, typical, bound, elements, isPartial);
+        return List.of(kind, lane, ending, begin, typical, bound, elements, isPartial, actions);
     }
 
     When end() {
@@ -106,7 +108,8 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     TimelineStep asMilestone(String line) {
-        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, () -> words.get().withMilestone(line), isPartial);
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, () -> words.get().withMilestone(line), isPartial,
+                actions);
     }
 
     /// What kind of step it is. Only clients notice a step of the kind `CLIENTS`; the cluster can be stable before it ends.

@@ -60,6 +60,17 @@ public class StepGoalsTest {
     }
 
     @Test
+    void aFailureGetsAVerdictOnceTheEarlierOneHasEnded() {
+        Design design = web().design().withGoals(List.of(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.of(20))));
+        StepGoals goals = new StepGoals(Play.engine(design), design, LocalDate.EPOCH);
+        Play play = Play.on(design);
+        List<Outcome> past = List.of(play.then("host1"), play.then("return:host1"));
+
+        assertThat(goals.results(past, play.then("host1"))).map(StepGoals.Result::verdict).containsExactly(GoalVerdict.NOT_MET);
+        assertThat(goals.results(past.subList(0, 1), play.then("host2"))).as("a second failure").isEmpty();
+    }
+
+    @Test
     void aGoalForHostsAppliesToTheFailureOfTheirNodes() {
         Design design = web().design().withGoals(List.of(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.of(20))));
         assertThat(lines(design, "node1")).isEqualTo(lines(design, "host1")).map(Line::verdict).containsExactly(GoalVerdict.NOT_MET);

@@ -14,6 +14,7 @@ import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.explain.FateReasons;
 import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -30,12 +31,14 @@ final class Runs {
 
     private final Facts facts;
     private final Snapshot snapshot;
+    private final FateReasons reasons;
     /// by resource, what the first of several events does to it
     private final Map<String, List<Fate>> atFirst;
 
     private Runs(Facts facts, Snapshot snapshot) {
         this.facts = facts;
         this.snapshot = snapshot;
+        reasons = facts.keep(FateReasons.class, snapshot.outcome().decision().placedIn(), () -> FateReasons.of(facts, snapshot.outcome()));
         atFirst = snapshot.past().stream().limit(1).flatMap(outcome -> outcome.fates().stream()).collect(Collectors.groupingBy(Fate::resource));
     }
 
@@ -95,7 +98,7 @@ final class Runs {
             case UNNOTICED -> row(fate, from, NOWHERE, Sign.DEAD, "down", "not detected yet");
             case WAITING -> row(fate, from, NOWHERE, Sign.WAITING, "waiting",
                     run.waits().isEmpty() ? snapshot.isPlanned() ? fate.to().map("to start on "::concat).orElse("for earlier actions") : "for the scheduler" : "for fencing of " + Names.listed(run.waits(), NAMED));
-            case STARTING -> row(fate, from, fate.to().orElse(NOWHERE), Sign.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting", fate.why());
+            case STARTING -> row(fate, from, fate.to().orElse(NOWHERE), Sign.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting", reasons.text(fate));
             case SETTLED -> settled(fate, from);
         };
     }
@@ -103,16 +106,16 @@ final class Runs {
     private Instance settled(Fate fate, String from) {
         String to = fate.to().orElse(NOWHERE);
         return switch (fate.turn()) {
-            case KEPT, IDLE -> row(fate, from, to, Sign.STAYS, "unchanged", fate.why());
-            case PROMOTED -> row(fate, from, to, Sign.PROMOTED, "promoted", fate.why());
-            case DEMOTED -> row(fate, from, to, Sign.DEMOTED, "demoted", fate.why());
-            case MOVED -> row(fate, from, to, Sign.MOVED, "moved" + promoted(fate), fate.why());
-            case MIGRATED -> row(fate, from, to, Sign.MOVED, "migrated live", fate.why());
-            case RESTARTED -> row(fate, from, to, Sign.RESTARTED, "restarted" + promoted(fate), fate.why());
-            case STARTED -> row(fate, from, to, Sign.STARTED, "started" + promoted(fate), fate.why());
-            case BLOCKED -> row(fate, from, to, Sign.ERROR, "blocked", fate.why());
-            case ENDED -> row(fate, from, to, Sign.ENDED, "stopped", fate.why());
-            case LOST -> row(fate, from, to, Sign.LOST, "stopped", fate.why());
+            case KEPT, IDLE -> row(fate, from, to, Sign.STAYS, "unchanged", reasons.text(fate));
+            case PROMOTED -> row(fate, from, to, Sign.PROMOTED, "promoted", reasons.text(fate));
+            case DEMOTED -> row(fate, from, to, Sign.DEMOTED, "demoted", reasons.text(fate));
+            case MOVED -> row(fate, from, to, Sign.MOVED, "moved" + promoted(fate), reasons.text(fate));
+            case MIGRATED -> row(fate, from, to, Sign.MOVED, "migrated live", reasons.text(fate));
+            case RESTARTED -> row(fate, from, to, Sign.RESTARTED, "restarted" + promoted(fate), reasons.text(fate));
+            case STARTED -> row(fate, from, to, Sign.STARTED, "started" + promoted(fate), reasons.text(fate));
+            case BLOCKED -> row(fate, from, to, Sign.ERROR, "blocked", reasons.text(fate));
+            case ENDED -> row(fate, from, to, Sign.ENDED, "stopped", reasons.text(fate));
+            case LOST -> row(fate, from, to, Sign.LOST, "stopped", reasons.text(fate));
         };
     }
 

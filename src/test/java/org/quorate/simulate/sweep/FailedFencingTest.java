@@ -1,0 +1,74 @@
+package org.quorate.simulate.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
+import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// Sweeps and goals count what Pacemaker does if fencing fails.
+class FailedFencingTest {
+
+    /// Only node2 may connect to edge, which has no fence device.
+    private static Designs strandedRemote() {
+        return Designs.cluster().nodes(5).fenceEach().remote("edge").confine("edge", "node2").resource("app").location("app", "edge", "100");
+    }
+
+    private static List<Event> events(WhatIf whatIf, String... words) throws UnclearEventException {
+        return whatIf.words().instants(List.of(List.of(words))).getFirst();
+    }
+
+    @Test
+    void aStrandedRemoteNodeCountsInSingleAndCombinedFailures() throws UnclearEventException {
+        WhatIf whatIf = Play.engine(strandedRemote().property("concurrent-fencing", "true").design());
+        SingleFailures singles = SingleFailures.of(whatIf);
+
+        Failure single = singles.result(events(whatIf, "node2"));
+        Failure pair = new CombinedFailures(singles, false).result(events(whatIf, "node2", "node3"));
+
+        assertThat(List.of(single, pair)).allSatisfy(failure -> {
+            assertThat(failure.lost()).containsExactly("app");
+            assertThat(failure.unfenceable()).containsExactly("edge");
+        });
+    }
+
+    @Test
+    void theHolderIsNotFencedWhileAnEarlierNameIsWaiting() {
+        Outcome outcome = Play.on(strandedRemote().property("concurrent-fencing", "false")).then("node2");
+
+        assertThat(Play.fenced(outcome)).isEqualTo("edge by nobody; node2 by nobody");
+    }
+
+    @Test
+    void partitionsThatCannotFenceEachOtherStartOnlyWhatNeedsNoFencing() {
+        Supplier<Designs> pair = () -> Designs.cluster().nodes(2).quorum("two_node", "1").fenceEach().resource("web").resource("cache");
+
+        assertThat(twoWriters(pair.get())).isEmpty();
+        assertThat(twoWriters(pair.get().meta("cache", "requires", "quorum"))).containsExactly("cache");
+        assertThat(twoWriters(pair.get().property("stonith-enabled", "false"))).containsExactlyInAnyOrder("web", "cache");
+    }
+
+    private static Set<String> twoWriters(Designs designs) {
+        return TwoWriters.after(designs.facts(), Play.on(designs).then("fence-node1", "fence-node2", "split:node1/node2"));
+    }
+
+    @Test
+    void theCrashOfEachContainerIsASingleFailure() throws Exception {
+        String script = Files.readString(Path.of("src/test/resources/cases/recovery/one-container.sh"));
+        WhatIf whatIf = Play.engine(Importer.read(List.of(new NamedText("setup.sh", script)), false).design());
+
+        assertThat(SingleFailures.of(whatIf).events()).map(whatIf.words()::of).contains("crash:wiki@alder");
+    }
+}
