@@ -345,6 +345,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <!-- a file that is already there may differ from Maven Central's -->
               <overWriteReleases>true</overWriteReleases>
+              <silent>true</silent>
             </configuration>
           </execution>
           <execution>
