@@ -16,7 +16,7 @@ intentions:
   survive: 1
   siteFailOver: true
 goals:
-  - {survive: [crash, host, network, power, storage, rack, site], within: 210}
+  - {survive: [crash, host, network, power, storage, rack, site], within: 240}
 
 topology:
   sites:

@@ -11,7 +11,7 @@ design:
 intentions:
   survive: 1
 goals:
-  - {survive: [crash, host, power, rack], within: 180}
+  - {survive: [crash, host, power, rack], within: 240}
 
 topology:
   sites:

@@ -17,7 +17,7 @@ design:
 
 intentions:
   survive: 1
-  failOver: 150
+  failOver: 180
 goals:
   - {survive: [crash, host, network, power, storage, rack]}
 

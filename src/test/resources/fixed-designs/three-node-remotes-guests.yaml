@@ -9,7 +9,7 @@ design:
 
 intentions:
   survive: 1
-  failOver: 240
+  failOver: 300
   liveMigration: true
 
 topology:

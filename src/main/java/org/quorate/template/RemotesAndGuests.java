@@ -17,8 +17,9 @@ import org.quorate.model.Sbd;
 /// Cluster nodes in racks of their own, remote nodes beside them, guest nodes with a service in each.
 final class RemotesAndGuests implements Template {
 
-    /// If a rack fails, a failing monitor of its fence devices can delay a guest node by a minute more than predicted.
-    private static final Optional<Integer> DOWNTIME = Optional.of(240);
+    /// If a rack fails, a failing monitor of its fence devices can delay a guest node by a minute.
+    private static final Optional<Integer> DOWNTIME = Optional.of(300);
+    private static final Optional<Integer> BACKUP_DOWNTIME = Optional.of(180);
     /// The lesson edition keeps its fencing retries, and fences one node at a time.
     private static final Optional<Integer> LESSON_DOWNTIME = Optional.of(240);
     private static final String WATCHDOG_LIMIT = "Fencing level 3 of a remote node is safe only if the node is down or hangs. "
@@ -104,7 +105,7 @@ final class RemotesAndGuests implements Template {
         List<String> backups = IntStream.rangeClosed(1, remotes).mapToObj(i -> "backup-" + i).toList();
         draft.goal(Draft.WITHIN_SITE, DOWNTIME.map(usual -> usual + furtherFencingSeconds(remotes)));
         draft.goal(databases, Draft.WITHIN_SITE, Optional.empty());
-        draft.goal(backups, List.of(FailureKind.CRASH, FailureKind.HOST, FailureKind.NETWORK), DOWNTIME);
+        draft.goal(backups, List.of(FailureKind.CRASH, FailureKind.HOST, FailureKind.NETWORK), BACKUP_DOWNTIME);
         draft.acceptRisk(Optional.empty(), "san-1", "All VM disks are on one array. A mirror would need a second array.");
         for (int i = 1; i <= remotes; i++) {
             draft.acceptRisk(Optional.of("backup-" + i), "host:remote" + i,

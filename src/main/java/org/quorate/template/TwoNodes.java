@@ -69,7 +69,7 @@ final class TwoNodes implements Template {
         scenarios(draft);
         return draft.design("two-node", new Info("Two nodes and a quorum device", "", "1",
                 "The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(1), Optional.of(isCurrent ? 150 : 120), false, false), sbd, networks.rings());
+                new Intentions(Optional.of(1), Optional.of(isCurrent ? 180 : 120), false, false), sbd, networks.rings());
     }
 
     private static void databaseTasks(Draft draft, DistributionDefaults defaults) {

@@ -19,7 +19,7 @@ import org.quorate.model.Site;
 /// A cluster stretched over two near sites, with the quorum device at a third.
 final class TwoSites implements Template {
 
-    private static final Optional<Integer> DOWNTIME = Optional.of(210);
+    private static final Optional<Integer> DOWNTIME = Optional.of(240);
     private static final Optional<Integer> LESSON_DOWNTIME = Optional.of(180);
 
     @Override

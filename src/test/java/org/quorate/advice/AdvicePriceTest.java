@@ -67,7 +67,7 @@ class AdvicePriceTest {
         Design design = read("hospital", ".*times: .*\n", "");
         Advice found = Advise.first(design);
 
-        assertThat(found.text()).contains("The advice holds only if patientdb starts within 116 s");
+        assertThat(found.text()).contains("The advice holds only if patientdb starts within 96 s");
         assertThat(matrix(found.edit().apply(design)).cell("patientdb", FailureKind.SITE).orElseThrow().isConditional()).isTrue();
     }
 

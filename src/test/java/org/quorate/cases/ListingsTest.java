@@ -68,7 +68,7 @@ class ListingsTest {
         SimulateAnswer answer = SimulateAnswer.to(listing, "--do", "standby:a");
         List<String> resources = List.of("first", "fs", "vm");
 
-        assertThat(answer.resources("migrated")).containsExactly("first a>b -");
+        assertThat(answer.resources("migrated")).containsExactly("first a>b node-gone");
         assertThat(answer.resources("moved")).containsExactly("fs a>b -", "vm a>b needed-starts-anew");
         assertThat(Stream.of("stop", "machines", "services").flatMap(kind -> answer.steps(kind).stream()))
                 .extracting(step -> step.path("begin").asDouble(), step -> Stated.in(step.path("text").asText(), resources).getFirst())

@@ -101,7 +101,7 @@ class PlacementTest {
     @Test
     void aVirtualMachineThatMayMigrateDoesNotStop() {
         SimulateAnswer alone = SimulateAnswer.to("vm-migrates.xml", "--do", "standby:n1");
-        assertThat(alone.resources("migrated")).containsExactly("vm1 n1>n2 -");
+        assertThat(alone.resources("migrated")).containsExactly("vm1 n1>n2 node-gone");
         assertThat(alone.steps("machines")).hasSize(1);
         assertThat(alone.steps("stop")).noneMatch(step -> step.path("text").asText().contains("vm1"));
         SimulateAnswer guests =

@@ -68,7 +68,8 @@ final class AnswerPromises {
         } else if (!value.isNull()) {
             lines.add("field " + path + " " + value.getNodeType().name().toLowerCase(Locale.ROOT));
         }
-        if (!path.isEmpty() && (value.isNull() || value.isArray())) {
+        // A field that was null may get a value.
+        if (!path.isEmpty() && !value.isObject()) {
             lines.add("field " + path);
         }
     }

@@ -95,6 +95,6 @@ class GoalCausesCommandTest {
         String design = Files.readString(Path.of("samples/three-nodes-by-hand.yaml")).replaceAll("within: \\d+", "within: 100");
 
         assertThat(Answer.shown(Display.PLAIN, design, "check", "-").out().replaceAll("\\s+", " "))
-                .contains("it waits for fence-backup (fence_ipmilan), fence-pdu-a3").doesNotContain("at worst;");
+                .contains("it waits for fence-node3 (fence_ipmilan), fence-pdu-a3").doesNotContain("at worst;");
     }
 }

@@ -42,7 +42,7 @@ class GoalVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"array-in-one-room, site, null", "service-in-one-room, site, null", "survive-two, nodes, null", "slow-start, host, 421",
-            "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 128"})
+            "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 148"})
     void aMissedIntentionIsAWarningThatReplays(String name, String kind, String downtime) {
         String file = GoalCases.file(name);
         CheckAnswer answer = CheckAnswer.to(file);
@@ -57,7 +57,7 @@ class GoalVerdictsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"two-node-qdevice, 158, 120", "stretched-two-site, 299, 180", "scale-out-16-64-64, 635, 300"})
+    @CsvSource({"two-node-qdevice, 178, 120", "stretched-two-site, 319, 180", "scale-out-16-64-64, 655, 300"})
     void theEarlierSamplesMissTheirFailoverTime(String sample, String actual, String limit) {
         CheckAnswer answer = CheckAnswer.to(SAMPLES + sample + ".yaml", "--fail-on", "warning");
         answer.only("GOAL-01").states(actual, limit);
@@ -68,7 +68,7 @@ class GoalVerdictsTest {
     @Test
     void theSlowestFailoverCountsEveryRestingPlace() {
         assertThat(Answer.to("sweep", GoalCases.file("idle-node"), "--verbose").out())
-                .containsPattern("Slowest failover: about 128 s.*moved\\sto\\sn3")
+                .containsPattern("Slowest failover: about 148 s.*moved\\sto\\sn3")
                 .containsPattern("only after +move:\\S+@n3");
     }
 
@@ -80,9 +80,9 @@ class GoalVerdictsTest {
             assertThat(matrix).containsSubsequence("CRASH", "HOST", "SITE", "NODES");
             assertThat(matrix.lines()).allMatch(line -> line.length() <= width);
         }
-        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "12 of 77 single",
+        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 251 s", "12 of 77 single",
                 "Not counted: 4 more failures");
-        assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 231 s").doesNotContain("destroyed");
+        assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 251 s").doesNotContain("destroyed");
         assertThat(Answer.to("simulate", sample, "--fail", "guest1").out()).contains("guest1 is destroyed", "--do crash:guest1");
     }
 

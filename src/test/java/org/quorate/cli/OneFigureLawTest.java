@@ -113,7 +113,7 @@ class OneFigureLawTest {
 
     @Test
     void aFailureThatStopsOneServiceCanBeTheSlowestFailoverOfAnother() {
-        assertSummaries("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", 231);
+        assertSummaries("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", 251);
     }
 
     @Test

@@ -19,7 +19,7 @@ class PredictionLayoutTest {
     @Test
     void simulateStartsWithTheServices() {
         assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
-                If rack-a fails, backup-1 stays stopped and web-2 is down for about 231 s.
+                If rack-a fails, backup-1 stays stopped and web-2 is down for about 251 s.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1: assuming that both work.
                             Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
                             active".
@@ -28,8 +28,9 @@ class PredictionLayoutTest {
 
                 RESOURCE   BEFORE   AFTER    DOWNTIME    WORST CASE  REASON
                 backup-1   remote1  stopped  indefinite  -           No eligible node is online
-                web-2      guest2   guest2   231 s       516 s       guest2 restarts
-                vm-guest2  node1    node2    94 s        262 s       node1 is down
+                                                                     (backup-1-on-remote1)
+                web-2      guest2   guest2   251 s       516 s       guest2 restarts
+                vm-guest2  node1    node2    114 s       262 s       node1 is down
                 Unaffected services: web-1, db-3, mail-4, backup-2
 
                 NODE     FENCED BY           FAILED LEVELS
@@ -38,10 +39,10 @@ class PredictionLayoutTest {
 
                  TIME  EVENT
                   8 s  Corosync detects the loss of node1
-                 89 s  node1 is assumed fenced
-                 94 s  vm-guest2 is running on node2
-                229 s  remote1 is assumed fenced
-                231 s  web-2 is running on guest2
+                109 s  node1 is assumed fenced
+                114 s  vm-guest2 is running on node2
+                249 s  remote1 is assumed fenced
+                251 s  web-2 is running on guest2
 
                 Times are estimates. Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2).
                 """);
@@ -60,19 +61,19 @@ class PredictionLayoutTest {
                 backup-1…2       35 s     Stops    Stops        none   none
                 Quorum           Kept     Kept     Kept         Kept   Kept
 
-                SERVICE          RACK               SITE   NODES
-                db-3             > 231 s            Stops  > 63 s
-                  goal           met if…                   met if…
-                web-1…2, mail-4  231 s              Stops  63 s
-                  goal           met, 9 s to spare
-                backup-1…2       Stops              Stops  none
-                Quorum           Kept               Lost   Kept
+                SERVICE          RACK                SITE   NODES
+                db-3             > 251 s             Stops  > 63 s
+                  goal           met if…                    met if…
+                web-1…2, mail-4  251 s               Stops  63 s
+                  goal           met, 49 s to spare
+                backup-1…2       Stops               Stops  none
+                Quorum           Kept                Lost   Kept
 
-                Met if:  db-3 starts within 9 s.
-                Slowest failover: about 231 s (web-2, if rack-a fails).
-                Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b
+                Met if:  db-3 starts within 49 s.
+                Slowest failover: about 251 s (web-2, if rack-a fails).
+                Possibly slower: about 251 s plus the database's own recovery (db-3, if rack-b
                 fails).
-                Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to
+                Time limits apply to typical times (up to 251 s + ?), not to worst cases (up to
                 596 s).
 
                 12 of 77 single failures leave services stopped or unavailable. 1 also causes

@@ -64,6 +64,13 @@ class LabScenariosTest {
         assertThat(output.contains("unavailable")).isEqualTo(isUnavailable);
     }
 
+    @ParameterizedTest
+    @CsvSource({"lost-node.xml, node2", "pair-on-one-switch.yaml, core"})
+    void failedFencing(String file, String failure) throws IOException {
+        LabUser user = new LabUser(folder);
+        System.out.println(user.output("lab", "test", "--quiet", user.copy("src/test/resources/cases/recovery/" + file), "--do", failure));
+    }
+
     private void sample(String name) throws IOException {
         LabUser user = new LabUser(folder);
         List<String> arguments = new ArrayList<>(List.of("lab", "test", "--quiet", user.copy("samples/" + name + ".yaml")));

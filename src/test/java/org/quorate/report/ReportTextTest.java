@@ -95,7 +95,7 @@ class ReportTextTest {
     @Test
     void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
         assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("All services can stay down until repair",
-                "Slowest automatic failover: if ", "is down for about 231", "Possibly slower: db-3", "design has no errors",
+                "Slowest automatic failover: if ", "is down for about 251", "Possibly slower: db-3", "design has no errors",
                 "Rack rack-a, or host remote1, or port remote1/port1backup-1 stops", "Tolerated failures",
                 "on one power supply and have lost fencing level 2");
     }
@@ -236,7 +236,7 @@ class ReportTextTest {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
-                "Goal: complete each failover within 300 s", "down for about 635 s",
+                "Goal: complete each failover within 300 s", "down for about 655 s",
                 "Set concurrent-fencing=true", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(13);

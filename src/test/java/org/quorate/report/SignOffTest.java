@@ -110,7 +110,7 @@ class SignOffTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"survive-two, app stops", "idle-node, app is down for about 128 s", "scenario-fails, Scenario: "})
+    @CsvSource({"survive-two, app stops", "idle-node, app is down for about 148 s", "scenario-fails, Scenario: "})
     void aMissedIntentionOrScenarioIsNotReady(String name, String decision) throws Exception {
         String report = text(review(source(name)));
 
@@ -131,7 +131,7 @@ class SignOffTest {
     @Test
     void aTestThatMissesItsGoalCannotBePassed() {
         assertThat(text(review(FixedDesigns.named("stretched-two-site"))))
-                .contains("available again within 180 s. The prediction is 299 s. cannot pass", "623/udp", "161/udp",
+                .contains("available again within 180 s. The prediction is 319 s. cannot pass", "623/udp", "161/udp",
                         "site link north-south")
                 .doesNotContain("826 s");
     }
@@ -147,7 +147,7 @@ class SignOffTest {
                 .containsExactly("crm_resource --resource app --move --node n3", "crm_resource --wait",
                         "crm_resource --resource app --clear");
         assertThat(test.stages().getLast().goals()).map(Line::bound).containsExactly(150_000L);
-        assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 128 s");
+        assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 148 s");
     }
 
     @Test

@@ -26,6 +26,7 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Predicts the steps that a lab performs, and compares the results. Not thread-safe.
@@ -83,7 +84,8 @@ public final class LabComparison {
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
                         each.fencing().devices(), each.at())).toList();
         List<StepComparison.FencingRow> fencing = Stream
-                .concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node())), predicted.stream())
+                .concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node()) && !isFailureOfRival(each, outcome)),
+                        predicted.stream())
                 .map(LabState.Fenced::node)
                 .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
         List<Unavailable> unavailable = new ObservedStep(facts, List.of(), outcome, observed).unavailable();
@@ -92,6 +94,11 @@ public final class LabComparison {
                 .map(each -> row(each, outcome, observed, unavailable)).toList();
         return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows),
                 new Interruptions(outcome, observed, earlier).rows(Services.of(facts)));
+    }
+
+    /// If no partition can fence another, the prediction lists the attempts of one, and its warning covers those of the others.
+    private static boolean isFailureOfRival(LabState.Fenced fenced, Outcome outcome) {
+        return !fenced.succeeded() && outcome.warnings().stream().anyMatch(Warning.NobodyCanFence.class::isInstance);
     }
 
     /// With `reconnect_interval`, Pacemaker keeps fencing a remote node that was lost in an earlier step.

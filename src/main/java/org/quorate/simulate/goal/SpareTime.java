@@ -9,8 +9,7 @@ public record SpareTime(long seconds, int limit) {
         return new SpareTime(limit - downtime.seconds(), limit);
     }
 
-    /// Whether less than a fifth is left. The real recovery can then miss the goal: in the lab, it can take a quarter longer than
-    /// predicted, because fencing waits for the failing starts and monitors of its devices.
+    /// Whether less than a fifth is left. The real recovery can then miss the goal, because it depends on when monitors run.
     public boolean isTight() {
         return seconds * 5 < limit;
     }

@@ -55,9 +55,9 @@ class TimelineTest {
 
     @Test
     void aRemoteNodeThatIsLostWithTheHolderOfItsConnectionIsNoticedWhenNobodyCanConnect() {
-        assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-78.5 IN_VAIN levels 1, 2 fail",
-                "Fence node2 78.5-88.5 DONE 3: watchdog", "guest3 88.5-93.5 DONE VM starts on node3", "Fence remote2 88.5-148.5 DONE no connection",
-                "Fence remote2 148.5-218.5 IN_VAIN levels 1, 2 fail", "Fence remote2 218.5-228.5 DONE 3: watchdog");
+        assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-98.5 IN_VAIN levels 1, 2 fail",
+                "Fence node2 98.5-108.5 DONE 3: watchdog", "guest3 108.5-113.5 DONE VM starts on node3", "Fence remote2 108.5-168.5 DONE no connection",
+                "Fence remote2 168.5-238.5 IN_VAIN levels 1, 2 fail", "Fence remote2 238.5-248.5 DONE 3: watchdog");
     }
 
     @Test
@@ -83,8 +83,14 @@ class TimelineTest {
 
     @Test
     void levelsThatFailComeBeforeTheOneThatWorks() {
-        assertThat(fencing(play(levels(), "fence-node1 host1"))).extracting(TimelineTest::bar)
+        assertThat(fencing(play(levels().location("fence-node1", "node2", "100"), "fence-node1 host1"))).extracting(TimelineTest::bar)
                 .containsExactly("Fence node1 8.5-29.5 IN_VAIN level 1 fails", "Fence node1 29.5-37.5 DONE 2: pdu");
+    }
+
+    @Test
+    void aLevelWaitsForTheFailingStartOfADeviceThatRanOnTheLostNode() {
+        assertThat(fencing(play(levels().location("fence-node1", "node1", "100"), "fence-node1 host1"))).extracting(TimelineTest::bar)
+                .containsExactly("Fence node1 8.5-49.5 IN_VAIN level 1 fails", "Fence node1 49.5-57.5 DONE 2: pdu");
     }
 
     @Test

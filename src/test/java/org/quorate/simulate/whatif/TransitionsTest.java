@@ -2,6 +2,8 @@ package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,6 +11,7 @@ import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Gap;
 import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.OrderConstraint;
@@ -32,7 +35,20 @@ class TransitionsTest {
     void aServiceWaitsForTheRunningConnectionAttemptAndForTheNextFencing() {
         Outcome outcome = sample().then("rack-a");
         assertThat(Play.times(outcome, Kind.PLAN, Kind.CONNECTION, Kind.SERVICES))
-                .isEqualTo("PLAN 8.5 CONNECTION 128.5 PLAN 148.5 SERVICES 230.5");
+                .isEqualTo("PLAN 8.5 CONNECTION 148.5 PLAN 168.5 SERVICES 250.5");
+    }
+
+    /// In the sample, the VM starts while the monitor of fence-remote1 can still fail. The lab measured 160 s without, and 225 s with that.
+    @Test
+    void aFailingMonitorLeavesTheConnectionOfAGuestNodeToALaterTransition() throws Exception {
+        String sample = Files.readString(Path.of("samples/three-node-remotes-guests.yaml"));
+
+        assertThat(secondsOfWeb2(sample)).isEqualTo(239);
+        assertThat(secondsOfWeb2(sample.replace("interval: 60s", "interval: 20s"))).as("the monitors fail earlier").isEqualTo(179);
+    }
+
+    private static long secondsOfWeb2(String design) throws UnusableFileException {
+        return Play.on(DesignText.parse("design.yaml", design).design()).then("rack-a").downtimes().get("web-2").seconds();
     }
 
     @Test

@@ -45,7 +45,7 @@ class WatchdogWaitTest {
         Outcome outcome = Play.on(design).then("rack-b");
         assertThat(outcome.fenced().getFirst().attempts().getLast().reason())
                 .isEqualTo(FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, "stonith-timeout", "120s"));
-        assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(141);
+        assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(161);
 
         Plan plan = Advise.advisor(design).forScenario(List.of(outcome.events()));
         assertThat(plan.advice().getFirst().edit().apply(design)).isEqualTo(design("120s", "2.1.5"));

@@ -33,13 +33,13 @@ record FailingStarts(List<Start> starts) {
     }
 
     /// The start of a fence device runs its monitor.
-    private static long untilFailure(FenceDevice device, Facts facts) {
+    static long untilFailure(FenceDevice device, Facts facts) {
         long timeout = facts.actions().timeout(device.primitive(), "start").orElseGet(() -> facts.fenceTimeouts().ofAll().millis());
         return FenceRetries.of(device, "monitor", FenceAgentTimes.of(facts, device).silence(), timeout).millis();
     }
 
     /// A device whose hardware failed in an earlier step has been tried on all nodes.
-    private static List<FenceDevice> newlyBroken(List<FenceDevice> devices, Facts facts, Course course) {
+    static List<FenceDevice> newlyBroken(List<FenceDevice> devices, Facts facts, Course course) {
         List<FenceDevice> broken = new ArrayList<>(devices);
         broken.removeIf(device -> !facts.fenceAvailability().isBroken(device, course.plan().failures().outage()));
         List<Part> earlier = course.before().failed().stream().filter(part -> !course.events().contains(new Event.Fail(part))

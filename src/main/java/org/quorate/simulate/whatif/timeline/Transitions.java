@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.simulate.whatif.event.Prose;
@@ -28,6 +29,8 @@ import org.quorate.text.Names;
 /// Source: lib/pacemaker/pcmk_graph_consumer.c (`should_fire_synapse`), daemons/controld/controld_callbacks.c (`peer_update_callback`)
 public final class Transitions {
 
+    /// The time to connect to a guest that has booted.
+    private static final long CONNECT = 2 * Timeline.SECOND;
     /// The begin of actions that no transition contains yet.
     private static final When UNSCHEDULED = new When(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
 
@@ -43,12 +46,21 @@ public final class Transitions {
     private final ReconnectionWaits waits;
     private LateRemotes unnoticed;
     private FailingStarts devices;
+    /// Only the first of these monitors that fails is counted.
+    private final Lazy<List<FailingMonitor>> monitors;
+    /// The guest nodes whose connection that failure has left to a later transition.
+    private final Set<String> unconnected = new HashSet<>();
 
     /// The times from which the actions of one transition can begin.
     private record Transition(When planned, When connecting, When fenced) {
     }
 
-    private record Abort(When time, String cause) {
+    /// @param hitsGuests whether it comes between the start of a VM and that of its connection
+    private record Abort(When time, String cause, boolean hitsGuests) {
+
+        Abort(When time, String cause) {
+            this(time, cause, false);
+        }
     }
 
     /// @param steps     the steps other than those of the recovery actions
@@ -67,6 +79,7 @@ public final class Transitions {
         attempts = new ReconnectionAttempts(facts, course);
         this.waits = waits;
         devices = FailingStarts.of(facts, course);
+        monitors = new Lazy<>(() -> FailingMonitor.of(facts, course));
     }
 
     /// Returns how long the DC waits after an event or an aborted transition before it runs the scheduler, in ms.
@@ -109,12 +122,17 @@ public final class Transitions {
 
     private When earliest(RecoveryAction action, Transition transition) {
         When scheduled = switch (action.awaits()) {
-            case NOTHING -> When.EVENTS;
+            case NOTHING -> unconnected.contains(action.name()) ? bootEndingAfter(transition.connecting(), action) : When.EVENTS;
             case PLAN -> transition.planned();
             case REMOTE_FENCING -> transition.connecting();
             case FENCING -> transition.fenced();
         };
         return waits.earliest(action, attempts.earliest(action, scheduled));
+    }
+
+    /// The guest boots while its connection waits.
+    private static When bootEndingAfter(When connecting, RecoveryAction boot) {
+        return new When(Math.max(0, connecting.typical() + CONNECT - boot.typical()), connecting.bound());
     }
 
     /// A connection is never probed on remote and guest nodes, so its start waits for their fencing. A guest is fenced with its host.
@@ -130,7 +148,7 @@ public final class Transitions {
         return Stream.of(pending.stream().flatMap(action -> cause(action).map(cause -> new Abort(order.end(action), cause)).stream()),
                 unnoticed.remotes().stream()
                         .map(late -> new Abort(detection(late, transition).end(), "the connection to " + late.name() + " failed")),
-                failedStarts(transition), failedAttempt(transition).stream()).flatMap(aborts -> aborts)
+                failedStarts(transition), failedAttempt(transition).stream(), failedMonitor().stream()).flatMap(aborts -> aborts)
                 .min(Comparator.comparingLong(abort -> abort.time().typical()));
     }
 
@@ -140,6 +158,25 @@ public final class Transitions {
                 .filter(time -> pending.stream().filter(action -> !unnoticed.isAbout(action.fate()))
                         .anyMatch(action -> order.begin(action).typical() >= time.typical()))
                 .map(time -> new Abort(time, "an attempt to reconnect to a remote node failed"));
+    }
+
+    /// The abort delays a guest node only if the DC must then wait for an attempt to connect to a lost remote node.
+    private Optional<Abort> failedMonitor() {
+        if (!unconnected.isEmpty() || unnoticed.reconnected().isEmpty()) {
+            return Optional.empty();
+        }
+        for (RecoveryAction start : pending) {
+            if (start.deed() != Deed.START || start.primitive().guestNode().isEmpty()) {
+                continue;
+            }
+            When end = order.end(start);
+            for (FailingMonitor monitor : monitors.get()) {
+                if (monitor.canFailBetween(order.begin(start), end)) {
+                    return Optional.of(new Abort(end, "the monitor of " + monitor.device() + " failed", true));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Fence devices start at the same time as connections.
@@ -173,6 +210,9 @@ public final class Transitions {
         When idle = attempts.awaitRunning(abort.time(), devicesEnd);
         When finished = idle.plus(delay(facts), delay(facts));
         pending.removeIf(hasBegun);
+        if (abort.hitsGuests()) {
+            pending.stream().filter(action -> action.awaits() == Awaits.NOTHING).map(RecoveryAction::name).forEach(unconnected::add);
+        }
         notePostponed();
         noteWait(abort, finished);
 

@@ -70,7 +70,7 @@ class CauseChainTest {
         CauseChain chain = chain(read("three-weaknesses", "\\{survive: .host.", "{survive: [rack], within: 60"), "wiki", FailureKind.RACK);
 
         assertThat(chain.root()).isEqualTo(new CauseChain.Root(CauseChain.Kind.TIME, List.of("FENCING")));
-        assertThat(chain.summary()).contains("70 s", "watchdog");
+        assertThat(chain.summary()).contains("77 s", "fence-n1");
     }
 
     @Test

@@ -65,7 +65,7 @@ class GoalSearchTest {
     void movesTheVmOfAGuestNode() {
         GoalCell cell = cell(requiring(FixedDesigns.named("three-node-remotes-guests"), RACK, 120), "mail-4", RACK);
         assertThat(cell.verdict()).contains(NOT_MET);
-        assertThat(cell.value()).isEqualTo("231 s");
+        assertThat(cell.value()).isEqualTo("251 s");
         assertThat(cell.worst().orElseThrow().replay()).containsExactly("--do", "move:vm-guest4@node1", "--then", "rack-a");
     }
 

@@ -117,7 +117,7 @@ class ConsequencesTest {
     @Test
     void whatRunsAgainDoesSoWhenItHasStartedAndNotWhenAllIsOver() throws UnclearEventException {
         assertThat(rows(template("three-node-remotes-guests"), END, "rack-a").getFirst()).isInstanceOfSatisfying(Verdict.class,
-                end -> assertThat(end.text()).endsWith("web-2 is down for about 231 s."));
+                end -> assertThat(end.text()).endsWith("web-2 is down for about 251 s."));
     }
 
     @Test
@@ -126,7 +126,7 @@ class ConsequencesTest {
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
             assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
             assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 635 s plus the database's own recovery.");
-            assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 635 s.",
+            assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 655 s.",
                     "No resource starts before 9:53: Pacemaker waits until all 4 lost nodes are fenced.");
         });
         assertThat(rows(design, 60_000, "rack-b").getFirst().spoken()).as("at any moment").startsWith("If rack-b fails, ");
