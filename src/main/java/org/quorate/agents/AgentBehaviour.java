@@ -45,6 +45,7 @@ public final class AgentBehaviour {
             case STORAGE -> claims(Asset.DEVICE, counts) || claims(Asset.POOL, counts);
             case EXCLUSIVE -> claims(Asset.ADDRESS, counts) || claims(Asset.DEVICE, counts) || claims(Asset.POOL, counts)
                     || has(AgentTrait.MACHINE, counts);
+            case KEEPS_DATA -> has(AgentTrait.DATABASE, counts) || claims(Asset.DATA, counts);
             case INDEPENDENT -> has(AgentTrait.MACHINE, counts);
             case PER_NODE -> has(AgentTrait.NEEDED_EVERYWHERE, counts);
             case WATCHER -> value(Verb.RUNS).filter(AgentDescriptions::isWatchingProgram).isPresent();
@@ -124,6 +125,21 @@ public final class AgentBehaviour {
     /// The same for all such statements.
     public Stream<String> values(Verb verb, String word) {
         return leading(about(verb, word)).flatMap(each -> rest(each).stream());
+    }
+
+    /// The parameters, with their values, that select the first statement that begins with a verb and a word.
+    public Map<String, String> selectingParameters(Verb verb, String word) {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        for (AgentStatement.Condition condition : first(verb, word).map(AgentStatement::conditions).orElse(List.of())) {
+            values.value(condition.parameter()).ifPresent(value -> parameters.put(condition.parameter(), value));
+        }
+        return parameters;
+    }
+
+    /// The parameter values with which a statement applies. Empty: it has no conditions, or they allow more than one value.
+    public Map<String, String> parametersFor(Verb verb, List<String> words) {
+        return description.all(verb).stream().filter(each -> each.words().equals(words)).map(AgentStatement::requiredValues).findFirst()
+                .orElse(Map.of());
     }
 
     /// Empty: the catalogue describes no such traffic.

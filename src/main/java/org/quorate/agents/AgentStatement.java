@@ -1,8 +1,10 @@
 package org.quorate.agents;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -130,6 +132,19 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         int number = Integer.parseInt(digit);
         String text = number <= whole.groupCount() ? whole.group(number) : null;
         return text == null ? "" : Matcher.quoteReplacement(text);
+    }
+
+    /// Returns the parameter values that meet its conditions; empty unless each condition names exactly one.
+    Map<String, String> requiredValues() {
+        Map<String, String> required = new LinkedHashMap<>();
+        for (Condition condition : conditions) {
+            String value = condition.pattern().map(AgentPattern::text).orElse("true");
+            if (!condition.expected() || !value.matches("[\\w-]+")) {
+                return Map.of();
+            }
+            required.put(condition.parameter(), value);
+        }
+        return required;
     }
 
     /// Whether it applies, or that is not known.

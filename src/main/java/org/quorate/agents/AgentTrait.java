@@ -117,5 +117,7 @@ public enum AgentTrait {
     /// gives up after `power_timeout`
     OWN_TIMEOUT,
     /// raises a `stonith-timeout` that is too short
-    RAISES_TIMEOUT
+    RAISES_TIMEOUT,
+    /// keeps data in files or on a disk, and needs that data on each node where it starts
+    KEEPS_DATA
 }

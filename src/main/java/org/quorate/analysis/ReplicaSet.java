@@ -21,7 +21,8 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
 import org.quorate.model.Replica.Mode;
 
-/// The replicas of a resource in a promotable clone. Settings in the design take precedence over the values that the agent has recorded.
+/// The replicas of a resource in a promotable clone. The agent's parameters take precedence over the settings in the design,
+/// and these over the values that the agent has recorded.
 public final class ReplicaSet {
 
     /// The promotion score that no constraint outweighs.
@@ -36,20 +37,43 @@ public final class ReplicaSet {
     /// By node. The leader of a site comes before its workers.
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
     private final Map<String, List<String>> sites;
+    private final List<String> overruled;
 
     private ReplicaSet(Facts facts, Clone clone, Primitive resource) {
         this.resource = resource;
         this.clone = clone;
         agent = facts.agent(resource);
         records = new ReplicaRecords(facts, agent);
-        Stream.concat(clone.replicas().stream().filter(each -> facts.nodes().find(each.node()).isPresent()),
+        List<Replica> specified = Stream.concat(clone.replicas().stream().filter(each -> facts.nodes().find(each.node()).isPresent()),
                 facts.locations().allowed(resource).stream().map(node -> Replica.on(node.name())))
                 .collect(Collectors.toMap(Replica::node, each -> each, (first, _) -> first, LinkedHashMap::new)).values().stream()
                 .sorted(Comparator.comparing((Replica each) -> !each.primary()).thenComparing(each -> each.site().isEmpty())
                         .thenComparing(each -> each.site().isEmpty() && !records.has("leader", each.node())))
-                .forEach(each -> replicas.put(each.node(), records.complete(each)));
+                .toList();
+        overruled = contradicted(specified);
+        for (Replica each : specified) {
+            Optional<Mode> mode = overruled.contains(each.node()) ? Optional.of(usualMode()) : each.mode();
+            replicas.put(each.node(), records.complete(new Replica(each.node(), each.primary(), mode, each.site())));
+        }
         sites = replicas.values().stream().filter(each -> each.site().isPresent() && score("worker").isPresent())
                 .collect(Collectors.groupingBy(each -> each.site().orElseThrow(), Collectors.mapping(Replica::node, Collectors.toList())));
+    }
+
+    /// Asynchronous replication has no synchronous replica. Synchronous replication has at least one, but can have others beside it.
+    private List<String> contradicted(List<Replica> specified) {
+        if (modeParameters().isEmpty()) {
+            return List.of();
+        }
+        if (usualMode() == Mode.ASYNCHRONOUS) {
+            return withMode(specified, Mode.SYNCHRONOUS);
+        }
+        List<Replica> standbys = specified.stream().filter(each -> !each.primary() && !each.mode().equals(Optional.of(Mode.WITNESS))).toList();
+        boolean lacksSynchronous = !standbys.isEmpty() && withMode(standbys, Mode.ASYNCHRONOUS).size() == standbys.size();
+        return lacksSynchronous ? withMode(specified, Mode.ASYNCHRONOUS) : List.of();
+    }
+
+    private static List<String> withMode(List<Replica> replicas, Mode mode) {
+        return replicas.stream().filter(each -> each.mode().equals(Optional.of(mode))).map(Replica::node).toList();
     }
 
     public static List<ReplicaSet> of(Facts facts) {
@@ -119,8 +143,22 @@ public final class ReplicaSet {
 
     /// Returns the specified mode, or else the usual one of the agent.
     public Mode mode(String node) {
-        return specifiedMode(node).orElseGet(() -> agent.value(Verb.REPLICATION, "mode").filter("synchronous"::equals).isPresent()
-                ? Mode.SYNCHRONOUS : Mode.ASYNCHRONOUS);
+        return specifiedMode(node).orElseGet(this::usualMode);
+    }
+
+    /// Returns the mode that the catalogue gives the agent with its parameters.
+    public Mode usualMode() {
+        return agent.value(Verb.REPLICATION, "mode").filter("synchronous"::equals).isPresent() ? Mode.SYNCHRONOUS : Mode.ASYNCHRONOUS;
+    }
+
+    /// Returns the parameters that select [#usualMode], with their values.
+    public Map<String, String> modeParameters() {
+        return agent.selectingParameters(Verb.REPLICATION, "mode");
+    }
+
+    /// Returns the nodes whose mode in the design is ignored, because [#modeParameters] contradict it.
+    public List<String> overruled() {
+        return overruled;
     }
 
     /// Returns the nodes that run one database together with a node, the leader first.

@@ -49,7 +49,7 @@ final class ResourceFlows {
             return List.of();
         }
         List<Flow> flows = new ArrayList<>();
-        StorageUse.of(facts).devices(resource).distinct().forEach(device -> flows.addAll(toDevice(Purpose.STORAGE, node, device)));
+        StorageUse.of(facts).holding(resource, volumes).forEach(volume -> flows.add(toVolume(Purpose.STORAGE, node, volume)));
         facts.topology().find(resource.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(toDisks(vm, node)));
         flows.addAll(toHosts(Purpose.STORAGE, Traffic.Kind.STORAGE, resource, node));
         flows.addAll(toHosts(Purpose.CONNECTIVITY_TEST, Traffic.Kind.CONNECTIVITY_TEST, resource, node));

@@ -20,8 +20,12 @@ public final class StorageUse {
     /// A volume with its storage.
     public record Volume(SharedStorage storage, Lun lun) {}
 
+    private static final String DEVICES = "/dev/";
+    private static final String DRBD = "/dev/drbd";
+
     private final Facts facts;
     private final Lazy<List<Primitive>> unlinked = new Lazy<>(this::findUnlinked);
+    private final Lazy<List<Prerequisite>> stacked = new Lazy<>(this::findStacked);
 
     private StorageUse(Facts facts) {
         this.facts = facts;
@@ -60,8 +64,56 @@ public final class StorageUse {
                 .flatMap(each -> each);
     }
 
+    /// Returns the device paths by which a volume can be linked to a resource: its own, or those of the file systems on it.
+    public List<String> linkingDevices(Primitive resource) {
+        Stream<Primitive> above = poolName(resource).isEmpty() ? Stream.empty()
+                : stacked.get().stream().filter(each -> each.bringer().equals(resource)).map(Prerequisite::user);
+        return Stream.concat(Stream.of(resource), above).flatMap(this::devices).distinct().toList();
+    }
+
+    /// Returns the name of a volume group, RAID or pool. A volume of that name holds it.
+    public Optional<String> poolName(Primitive resource) {
+        AgentBehaviour agent = facts.agent(resource);
+        Stream<String> paths = agent.provided(Asset.PATH).filter(path -> path.startsWith(DEVICES));
+        return Stream.concat(paths.map(path -> path.substring(DEVICES.length())), agent.owned(Asset.POOL))
+                .map(name -> name.split("/", -1)[0]).findFirst();
+    }
+
+    /// Returns the uses of a device that a volume group, RAID or pool provides.
+    private List<Prerequisite> findStacked() {
+        if (facts.primitives(AgentTrait.STORAGE).allMatch(each -> poolName(each).isEmpty())) {
+            return List.of();
+        }
+        return Prerequisite.all(facts).filter(each -> isAboutDevice(each) && poolName(each.bringer()).isPresent()).toList();
+    }
+
+    public boolean isAboutDevice(Prerequisite need) {
+        return devices(need.user()).anyMatch(need.what()::equals);
+    }
+
+    /// Returns those of some volumes that hold the disks of a resource. A device path takes precedence over the name of a pool.
+    List<SharedVolume> holding(Primitive resource, List<SharedVolume> volumes) {
+        if (volumes.isEmpty()) {
+            return List.of();
+        }
+        List<SharedVolume> byDevice = linkingDevices(resource).stream()
+                .flatMap(device -> volumes.stream().filter(volume -> volume.holds(device))).distinct().toList();
+        if (!byDevice.isEmpty()) {
+            return byDevice;
+        }
+        Stream<Primitive> below = stacked.get().stream().filter(each -> each.user().equals(resource)).map(Prerequisite::bringer);
+        List<String> pools = Stream.concat(Stream.of(resource), below).flatMap(each -> poolName(each).stream()).toList();
+        return volumes.stream().filter(volume -> pools.contains(volume.lun().name())).toList();
+    }
+
+    /// Whether a resource, or the VM that it starts, names a DRBD device.
+    public boolean isOnDrbd(Primitive primitive) {
+        return isReplicated(primitive) || facts.topology().find(primitive.machine(), VirtualMachine.class).stream()
+                .flatMap(vm -> vm.disks().stream()).anyMatch(disk -> disk.startsWith(DRBD));
+    }
+
     private boolean isReplicated(Primitive primitive) {
-        return devices(primitive).anyMatch(device -> device.startsWith("/dev/drbd"));
+        return devices(primitive).anyMatch(device -> device.startsWith(DRBD));
     }
 
     /// The file systems, pools and virtual machines that are linked to no storage. Any storage may hold their data.

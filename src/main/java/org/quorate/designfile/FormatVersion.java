@@ -9,7 +9,7 @@ import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
@@ -83,7 +83,7 @@ final class FormatVersion {
     private static boolean hasPathValues(Design design) {
         Topology topology = design.topology();
         Stream<String> events = design.scenarios().stream().flatMap(each -> each.steps().stream()).flatMap(List::stream);
-        return topology.all(SharedStorage.class).anyMatch(storage -> topology.find(storage.place(), Machine.class).isPresent())
+        return topology.all(SharedStorage.class).anyMatch(PlaceTree.of(topology)::isInMachine)
                 || events.anyMatch(
                         event -> event.startsWith("unreachable:") || event.startsWith("move:") || returnsAddress(event, topology));
     }

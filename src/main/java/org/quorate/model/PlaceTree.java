@@ -43,6 +43,15 @@ public final class PlaceTree {
         return places;
     }
 
+    /// Returns the host or VM that contains equipment. Such storage has the power and the ports of that machine.
+    public Optional<Machine> machine(Equipment equipment) {
+        return equipment.place().flatMap(objects).filter(Machine.class::isInstance).map(Machine.class::cast);
+    }
+
+    public boolean isInMachine(Equipment equipment) {
+        return machine(equipment).isPresent();
+    }
+
     /// Whether an object is a place, or is located in it.
     public boolean isIn(ElementId object, ElementId place) {
         List<Element> places = objects.apply(object).map(this::around).orElse(List.of());

@@ -11,8 +11,8 @@ import org.quorate.analysis.Flow;
 import org.quorate.compose.cabling.FreeAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.edit.Edit;
@@ -71,7 +71,7 @@ final class MirrorStorage implements Cure {
         changed.addFirst(mirrored);
         String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
         return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
-                Optional.of(array.id()), effort).needing(trouble.topology().find(array.place(), Machine.class).isPresent()
+                Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
                         ? "Set up synchronous replication with automatic failover, for example with DRBD."
                         : "Set up the mirror on the arrays" + witnessSite + ".");
     }

@@ -8,7 +8,7 @@ import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
@@ -22,19 +22,16 @@ final class MoveData implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
+        PlaceTree places = PlaceTree.of(trouble.topology());
         List<SharedStorage> arrays = trouble.topology().all(SharedStorage.class)
-                .filter(each -> !isInMachine(each, trouble) && trouble.outage().works(each.id())).limit(MOST_ARRAYS).toList();
+                .filter(each -> !places.isInMachine(each) && trouble.outage().works(each.id())).limit(MOST_ARRAYS).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (SharedStorage local : trouble.topology().all(SharedStorage.class).toList()) {
-            if (isInMachine(local, trouble) && !trouble.works(local.place())) {
+            if (places.isInMachine(local) && !trouble.works(local.place())) {
                 arrays.forEach(array -> moving(local, array, trouble).ifPresent(candidates::add));
             }
         }
         return candidates;
-    }
-
-    private static boolean isInMachine(SharedStorage storage, Trouble trouble) {
-        return trouble.topology().find(storage.place(), Machine.class).isPresent();
     }
 
     private static Optional<Candidate> moving(SharedStorage local, SharedStorage array, Trouble trouble) {

@@ -12,7 +12,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
@@ -42,7 +42,7 @@ final class MoveDependency implements Cure {
         return switch (element) {
             case VirtualMachine vm when !trouble.works(vm.host()) && !isManaged(vm, trouble) ->
                     toOtherHost(vm, vm.host(), trouble, vm::withHost);
-            case SharedStorage served when trouble.topology().find(served.place(), Machine.class).isPresent() ->
+            case SharedStorage served when PlaceTree.of(trouble.topology()).isInMachine(served) ->
                     trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
             case Equipment equipment when !trouble.works(equipment.place()) && nodesOn(equipment, trouble) == 0 ->
                     new Installation(trouble).otherPlaces(equipment).stream()

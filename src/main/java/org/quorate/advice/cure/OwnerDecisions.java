@@ -9,7 +9,6 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Design;
 import org.quorate.model.Equipment;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Machine;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -36,7 +35,7 @@ public final class OwnerDecisions {
     /// Storage inside a machine follows that machine.
     private static boolean keepsSites(Topology before, Topology after) {
         Stream<Equipment> shared = Stream.concat(before.all(Switch.class), before.all(SharedStorage.class));
-        return shared.filter(each -> before.find(each.place(), Machine.class).isEmpty()).map(Equipment::id)
+        return shared.filter(each -> !PlaceTree.of(before).isInMachine(each)).map(Equipment::id)
                 .allMatch(id -> PlaceTree.of(before).site(id).equals(PlaceTree.of(after).site(id)));
     }
 

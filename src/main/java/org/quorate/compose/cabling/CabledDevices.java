@@ -17,9 +17,9 @@ import org.quorate.analysis.Remote;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
@@ -70,7 +70,7 @@ final class CabledDevices {
     /// Storage that a machine serves uses the ports of that machine.
     private boolean takesCables(Element element) {
         return element instanceof Host || element instanceof Pdu
-                || (element instanceof SharedStorage storage && topology.find(storage.place(), Machine.class).isEmpty());
+                || (element instanceof SharedStorage storage && !PlaceTree.of(topology).isInMachine(storage));
     }
 
     private boolean isSelected(Element device, Set<ElementId> selected) {

@@ -9,7 +9,7 @@ import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
@@ -100,7 +100,7 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
     private static boolean isOpen(Facts facts, Element element) {
         boolean needsCables = switch (element) {
             case Host host -> facts.nodes().on(host.id()).isPresent() || host.hypervisor().isPresent();
-            case SharedStorage storage -> facts.topology().find(storage.place(), Machine.class).isEmpty();
+            case SharedStorage storage -> !PlaceTree.of(facts.topology()).isInMachine(storage);
             default -> false;
         };
         List<Port> ports = Ports.of(element);

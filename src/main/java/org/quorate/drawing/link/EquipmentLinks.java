@@ -11,7 +11,7 @@ import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Element;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 
 /// Connects storage to its mirrors and to the machine that serves it.
@@ -33,7 +33,7 @@ final class EquipmentLinks {
         return scene.topology().all(SharedStorage.class).flatMap(storage -> Stream.concat(
                 storage.luns().stream().flatMap(lun -> lun.mirrors().stream()).distinct().flatMap(id -> scene.topology().find(id).stream())
                         .flatMap(mirror -> storageLink(storage, "is mirrored on", mirror, legs)),
-                scene.topology().find(storage.place(), Machine.class).stream()
+                PlaceTree.of(scene.topology()).machine(storage).stream()
                         .flatMap(machine -> storageLink(storage, "is served by", machine, legs))));
     }
 

@@ -14,7 +14,7 @@ import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
 import org.quorate.model.Element;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -55,7 +55,7 @@ public final class EquipmentLook implements Look {
     private String role(SharedStorage storage) {
         List<String> mirrored = scene.topology().all(SharedStorage.class)
                 .filter(other -> other.luns().stream().anyMatch(lun -> lun.mirrors().contains(storage.id()))).map(Element::name).toList();
-        return scene.topology().find(storage.place(), Machine.class).map(machine -> "storage on " + machine.name())
+        return PlaceTree.of(scene.topology()).machine(storage).map(machine -> "storage on " + machine.name())
                 .orElse(mirrored.isEmpty() ? "shared storage" : "mirror of " + String.join(", ", mirrored));
     }
 

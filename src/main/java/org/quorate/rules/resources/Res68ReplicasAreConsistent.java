@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Clone;
+import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
 import org.quorate.model.Replica.Mode;
+import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 final class Res68ReplicasAreConsistent implements Rule {
 
@@ -25,8 +30,21 @@ final class Res68ReplicasAreConsistent implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Clone.class).filter(Clone::isPromotable).flatMap(clone -> clone.replicas().stream().map(Replica::node)
-                .distinct().flatMap(node -> check(facts, clone, node).stream()));
+        Stream<Problem> entries = facts.topology().all(Clone.class).filter(Clone::isPromotable).flatMap(
+                clone -> clone.replicas().stream().map(Replica::node).distinct().flatMap(node -> check(facts, clone, node).stream()));
+        return Stream.concat(entries,
+                ReplicaSet.of(facts).stream().filter(set -> !set.overruled().isEmpty()).map(set -> contradiction(facts, set)));
+    }
+
+    private static Problem contradiction(Facts facts, ReplicaSet set) {
+        Primitive resource = set.resource();
+        Resource clone = facts.resources().outermost(resource);
+        boolean isSynchronous = set.usualMode() == Mode.SYNCHRONOUS;
+        List<String> settings = set.modeParameters().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
+        String message = "%s specifies %s replication to %s, but %s has %s. %s".formatted(clone.name(),
+                isSynchronous ? "asynchronous" : "synchronous", Ranges.sorted(set.overruled()), resource.name(), Names.listed(settings),
+                isSynchronous ? "Commits wait for a standby." : "A failover can lose committed data.");
+        return Problem.of(message, resource.id(), clone.id()).at(set.modeParameters().keySet().iterator().next()).withCase("parameter");
     }
 
     private static Optional<Problem> check(Facts facts, Clone clone, String node) {

@@ -33,7 +33,8 @@ public enum MissingFact {
     SUBNET("subnet"),
     /// The address that a resource, fence device, node or quorum device uses, which no port or subnet of the design has.
     ADDRESS("address"),
-    /// The volume that holds the device of a resource, the disks of a VM, or an SBD disk. The object of an SBD disk is its fence device.
+    /// The volume that holds the device of a resource, the data of a service, the disks of a VM, or an SBD disk. The object of an SBD
+    /// disk is its fence device.
     VOLUME("volume"),
     /// The typical start and promote times of a database.
     TIMES("typical time"),

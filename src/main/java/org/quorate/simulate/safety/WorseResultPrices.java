@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.OwnerConflicts;
-import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Scenario;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
@@ -104,7 +104,7 @@ final class WorseResultPrices {
         if (array == null || topology.named(SharedStorage.class, failure).isEmpty()) {
             return false;
         }
-        return topology.all(SharedStorage.class).filter(each -> topology.find(each.place(), Machine.class).isPresent())
+        return topology.all(SharedStorage.class).filter(PlaceTree.of(topology)::isInMachine)
                 .flatMap(local -> Stream.ofNullable(singles.get(local.name())))
                 .anyMatch(local -> array.now().without(array.old()).without(local.old()).isNone());
     }

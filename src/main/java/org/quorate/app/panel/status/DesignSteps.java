@@ -20,8 +20,8 @@ import org.quorate.layout.Cable;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
 import org.quorate.model.Network;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -84,7 +84,7 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
         List<Cable> open = cables.stream().filter(cable -> topology.find(cable.to(), Switch.class).isEmpty()).toList();
         List<String> bare = Stream.concat(topology.all(Host.class).filter(host -> host.ports().isEmpty()).map(Host::name),
                 topology.all(SharedStorage.class).filter(storage -> storage.ports().isEmpty())
-                        .filter(storage -> topology.find(storage.place(), Machine.class).isEmpty()).map(SharedStorage::name)).toList();
+                        .filter(storage -> !PlaceTree.of(topology).isInMachine(storage)).map(SharedStorage::name)).toList();
         if (facts.links().partitions(facts.faultTree().outage(List.<Part>of()), facts.votes()).size() > 1) {
             return StepState.of(Mark.FAILED, "cluster nodes are not connected", dialog,
                     "Some cluster nodes have no path to each other on any Corosync link.").withBrief("not connected");

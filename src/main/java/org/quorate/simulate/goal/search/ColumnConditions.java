@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.analysis.Lazy;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
@@ -40,6 +41,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             extent = isRequired ? worst.extent() : extent;
             List<GoalTrial> binding = trials.stream().filter(trial -> isRequired && !isAccepted.test(trial.failure())).toList();
             conditions.addAll(new RecoveryConditions(context, kind).of(service, binding));
+            conditions.addAll(new MirrorConditions(context, kind).onReplication(service, isAccepted.negate()));
         }
         List<Downtime> partial = trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
                 .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();
@@ -53,7 +55,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
                 && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
         return new Found(
                 looksMet ? coveredByRisks(service, requirement, trials)
-                        : conditions.stream().map(each -> each.acceptedBy(waivers)).toList(),
+                        : conditions.stream().distinct().map(each -> each.acceptedBy(waivers)).toList(),
                 extent);
     }
 
@@ -62,8 +64,11 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
         for (Settings.Waiver waiver : waivers) {
             List<Assumption> ofRecoveries = new RecoveryConditions(context, kind).of(service,
                     trials.stream().filter(trial -> trial.failure().isAccepted(service, waiver)).toList());
-            if (!ofRecoveries.isEmpty()) {
-                return ofRecoveries.stream().map(each -> each.with(Optional.of(waiver))).toList();
+            List<Assumption> ofMirrors =
+                    new MirrorConditions(context, kind).onReplication(service, failure -> failure.isAccepted(service, waiver));
+            if (!ofRecoveries.isEmpty() || !ofMirrors.isEmpty()) {
+                return Stream.concat(ofRecoveries.stream(), ofMirrors.stream()).distinct().map(each -> each.with(Optional.of(waiver)))
+                        .toList();
             }
             if (worstCases.get().failures().anyMatch(failure -> failure.isAccepted(service, waiver))) {
                 List<WorstCases.Threat> threats = worstCases.get().of(service.name(), requirement, _ -> false, limits).threats();

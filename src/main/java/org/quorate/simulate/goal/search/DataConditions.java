@@ -1,15 +1,9 @@
 package org.quorate.simulate.goal.search;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Element;
@@ -32,7 +26,8 @@ record DataConditions(SearchContext context, FailureKind kind) {
             return List.of();
         }
         boolean isUnverified = trials.stream().anyMatch(trial -> requirement.isDataUnverified(trial.effect()));
-        return Stream.concat(isUnverified ? replicas(service) : Stream.empty(), mirrors(service)).distinct().toList();
+        List<Assumption> mirrors = new MirrorConditions(context, kind).onCommits(service);
+        return Stream.concat(isUnverified ? replicas(service) : Stream.empty(), mirrors.stream()).distinct().toList();
     }
 
     /// The service can need another replicated resource after a move, so all are named if it needs none at the start.
@@ -52,43 +47,11 @@ record DataConditions(SearchContext context, FailureKind kind) {
         return "%s replicates synchronously to %s, whose replica mode is not specified".formatted(name, Ranges.sorted(nodes));
     }
 
-    private Stream<Assumption> mirrors(GoalService service) {
-        List<Assumption> conditions = new ArrayList<>();
-        facts().keep(LostCopies.class, kind, () -> new LostCopies(lostCopies())).byUser().forEach((user, own) -> {
-            if (needs(service, user)) {
-                conditions.addAll(own);
-            }
-        });
-        return conditions.stream();
-    }
-
-    private record LostCopies(Map<Primitive, List<Assumption>> byUser) {
-    }
-
-    /// Returns the conditions of each resource whose volume can lose one of several copies.
-    private Map<Primitive, List<Assumption>> lostCopies() {
-        Map<Primitive, List<Assumption>> byUser = new LinkedHashMap<>();
-        Lazy<List<Outage>> outages = new Lazy<>(() -> context.failures().of(kind, context.whatIf().running()).stream()
-                .map(failure -> context.runner().plan(failure).failures().outage()).toList());
-        for (Primitive user : facts().topology().all(Primitive.class).toList()) {
-            List<Flow> mirrored = facts().flows().places(user).stream().limit(1).flatMap(node -> facts().flows().of(user, node).stream())
-                    .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE && flow.destinations().size() > 1).toList();
-            for (Flow flow : mirrored) {
-                List<Part> copies = flow.destinations().stream().flatMap(copy -> copy.needs().stream().limit(1)).toList();
-                copies.stream().filter(copy -> outages.get().stream().anyMatch(outage -> !outage.works(copy))).findFirst()
-                        .flatMap(_ -> facts().topology().find(copies.getFirst().element()))
-                        .map(storage -> condition(storage, "the mirroring of %s is synchronous".formatted(Conditions.volume(flow))))
-                        .ifPresent(condition -> byUser.computeIfAbsent(user, _ -> new ArrayList<>()).add(condition));
-            }
-        }
-        return byUser;
-    }
-
     private boolean needs(GoalService service, Primitive source) {
         return DataRisks.needs(facts(), context.whatIf().running(), service.resource(), source);
     }
 
-    private Assumption condition(Element object, String clause) {
+    Assumption condition(Element object, String clause) {
         return new Assumption(MissingFact.REPLICATION, Optional.of(Part.of(object.id())), object.name(), List.of(kind), List.of(), clause,
                 Optional.empty());
     }

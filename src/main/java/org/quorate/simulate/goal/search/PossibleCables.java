@@ -25,10 +25,10 @@ import org.quorate.analysis.UncabledQnetd;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
@@ -165,8 +165,7 @@ final class PossibleCables {
     private void addStorage(SharedStorage storage) {
         Part whole = Part.of(storage.id());
         List<ElementId> storageNetworks = networks(topology, Network.Purpose.STORAGE::equals);
-        // Storage that a host or VM serves has the ports of that machine.
-        boolean isInMachine = topology.find(storage.place(), Machine.class).isPresent();
+        boolean isInMachine = PlaceTree.of(topology).isInMachine(storage);
         if (storage.ports().isEmpty() && !isInMachine && (!storageNetworks.isEmpty() || mayUseEthernet(storage))) {
             all.add(new PossibleDependency(MissingFact.PORTS, whole, storage.name(), carrying(storageNetworks), List.of(whole)));
         }

@@ -18,6 +18,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.SharedVolume;
 import org.quorate.analysis.StorageUse;
 import org.quorate.analysis.UncabledQnetd;
+import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -70,6 +71,7 @@ final class PossibleDependencies {
         found.all.addAll(PossibleCables.of(facts));
         found.addSwitches();
         found.addData();
+        found.addServiceData();
         found.addUnmanagedDisks();
         found.addWitnesses();
         found.addFenceDevices(joined(found.places, found.sources, found.switches));
@@ -164,7 +166,7 @@ final class PossibleDependencies {
 
     private void addPower() {
         for (Equipment equipment : topology.all(Equipment.class).toList()) {
-            if (equipment.supplies().isEmpty() && !isInMachine(equipment)) {
+            if (equipment.supplies().isEmpty() && !PlaceTree.of(topology).isInMachine(equipment)) {
                 add(MissingFact.SUPPLY, equipment, sources, whole(equipment));
             }
             for (int number = 1; number <= equipment.supplies().size(); number++) {
@@ -178,11 +180,6 @@ final class PossibleDependencies {
         topology.all(Pdu.class).filter(pdu -> pdu.feed().isEmpty())
                 .forEach(pdu -> add(MissingFact.FEED, pdu, ids(PowerFeed.class), whole(pdu)));
         UncabledQnetd.in(facts).ifPresent(qnetd -> add(MissingFact.SUPPLY, qnetd.device(), qnetd.sources(), whole(qnetd.device())));
-    }
-
-    /// Storage that a host or VM serves has the power of that machine.
-    private boolean isInMachine(Equipment equipment) {
-        return topology.find(equipment.place(), Machine.class).isPresent();
     }
 
     /// In a design without switches, one switch in any place and on any power source can connect all nodes. A cloud has its own network.
@@ -259,9 +256,22 @@ final class PossibleDependencies {
         }
     }
 
+    /// The data of a service that moves can be on any storage. [#addData] covers a storage that nothing else can use.
+    private void addServiceData() {
+        StorageUse use = StorageUse.of(facts);
+        List<Primitive> services = UnknownData.of(facts).outsideGuests();
+        List<ElementId> storages = services.isEmpty() ? List.of()
+                : ids(SharedStorage.class, each -> !isLocalToNode(each) && !(use.unlinked().isEmpty() && use.isUnused(each)));
+        for (Primitive service : services) {
+            Part part = Part.of(service.id());
+            all.add(new PossibleDependency(MissingFact.VOLUME, part, "the data of " + service.name(), storages, List.of(part)));
+        }
+    }
+
     /// A service that moves between nodes cannot keep its data on the disks of one of them without the design saying so.
     private boolean isLocalToNode(SharedStorage storage) {
-        return topology.find(storage.place(), Host.class).flatMap(host -> facts.nodes().on(host.id())).isPresent();
+        return PlaceTree.of(topology).machine(storage).filter(Host.class::isInstance).flatMap(host -> facts.nodes().on(host.id()))
+                .isPresent();
     }
 
     private boolean namesServer(Primitive resource) {

@@ -11,6 +11,8 @@ import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.addresses.NodeInterfaces;
 import org.quorate.analysis.addresses.Presence;
+import org.quorate.analysis.storage.Mirrors;
+import org.quorate.analysis.storage.UnknownData;
 import org.quorate.analysis.storage.UnknownDisks;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -25,8 +27,8 @@ import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.sweep.DataRisks;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Finds what a recovery needs from its new node, and the design does not state: the disks, a path to them, interfaces and memory. These
-/// facts depend on no failed object, so [WorstCases] does not cover them.
+/// Finds what a recovery needs from its new node, and the design does not state: disks and data, a path to them, interfaces and memory.
+/// These facts depend on no failed object, so [WorstCases] does not cover them.
 record RecoveryConditions(SearchContext context, FailureKind kind) {
 
     /// @param trials those of the service
@@ -41,6 +43,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
                 conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the disks of %s are on shared storage"));
             }
         }
+        conditions.addAll(data(service, recoveries));
         for (MissingPort port : facts().keep(MissingPorts.class, this::findMissingPorts).all()) {
             if (needs(service, port.user()) && mustMove(port.user(), recoveries)) {
                 String clause = "the storage network " + port.network().name().replace("%", "%%") + " is reachable from %s";
@@ -49,6 +52,36 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         }
         conditions.addAll(sizes(service));
         return conditions.stream().distinct().toList();
+    }
+
+    private List<Assumption> data(GoalService service, List<GoalTrial> recoveries) {
+        List<Assumption> conditions = new ArrayList<>();
+        for (Primitive resource : UnknownData.of(facts()).resources()) {
+            if (needs(service, resource) && leavesData(resource, recoveries)) {
+                conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the data of %s is shared or replicated"));
+            }
+        }
+        for (Mirrors.Use use : Mirrors.of(facts()).uses()) {
+            if (use.isUnreplicated() && use.user() instanceof Primitive user && needs(service, user) && mustMove(user, recoveries)) {
+                conditions.add(new MirrorConditions(context, kind).replicated(use));
+            }
+        }
+        return conditions;
+    }
+
+    /// A resource in a guest node keeps its data if it waits for that guest to restart. Only the prediction shows whether it does.
+    private boolean leavesData(Primitive resource, List<GoalTrial> recoveries) {
+        String start = context.whatIf().running().placement().getOrDefault(resource.name(), "");
+        if (facts().nodes().find(start).filter(node -> node.kind() == Node.Kind.GUEST).isEmpty()) {
+            return mustMove(resource, recoveries);
+        }
+        for (GoalTrial trial : recoveries) {
+            String end = trial.outcome(context.whatIf()).after().placement().getOrDefault(resource.name(), start);
+            if (!end.equals(start)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// An address also needs its interface on the node where it runs before the failure.
@@ -73,9 +106,9 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         return conditions;
     }
 
-    /// A clone has its instances already. After a crash, a resource restarts on its node unless that node is banned or fenced.
+    /// After a crash, a resource restarts on its node unless that node is banned or fenced.
     private boolean mustMove(Primitive resource, List<GoalTrial> recoveries) {
-        if (facts().resources().cloneOf(resource.name()).isPresent() || facts().flows().places(resource).size() < 2) {
+        if (!UnknownData.canMove(facts(), resource)) {
             return false;
         }
         return kind != FailureKind.CRASH

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.storage.UnknownDisks;
+import org.quorate.analysis.StorageUse;
 import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -23,7 +23,7 @@ record DiskAnswers(Facts facts) {
     /// Whether [#onStorage] can link an object.
     boolean canLink(Element object) {
         return object instanceof VirtualMachine || (object instanceof Primitive resource
-                && (facts.agent(resource).is(AgentTrait.MACHINE) || UnknownDisks.of(facts).poolName(resource).isPresent()));
+                && (facts.agent(resource).is(AgentTrait.MACHINE) || StorageUse.of(facts).poolName(resource).isPresent()));
     }
 
     Design onStorage(Design design, Element object, SharedStorage storage) {
@@ -33,8 +33,8 @@ record DiskAnswers(Facts facts) {
         if (facts.agent(resource).is(AgentTrait.MACHINE)) {
             return withNewVm(design, resource, storage.id());
         }
-        UnknownDisks disks = UnknownDisks.of(facts);
-        List<String> devices = disks.devices(resource);
+        StorageUse disks = StorageUse.of(facts);
+        List<String> devices = disks.linkingDevices(resource);
         Edit edit = devices.stream().map(device -> VolumeUse.withPath(storage, Optional.empty(), device)).reduce(Edit::then)
                 .orElseGet(() -> VolumeUse.withName(storage, disks.poolName(resource).orElseThrow()));
         return edit.apply(design);

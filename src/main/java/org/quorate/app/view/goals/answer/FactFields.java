@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
@@ -56,6 +57,9 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
         if (question.fact() == MissingFact.WITNESS && object instanceof SharedStorage storage) {
             return List.of(witness(question, storage));
         }
+        if (question.fact() == MissingFact.VOLUME && isAboutServiceData(object)) {
+            return List.of();
+        }
         DiskAnswers disks = new DiskAnswers(facts);
         if (question.fact() == MissingFact.VOLUME && disks.canLink(object)) {
             return List.of(storage(question, object.name(), object, (design, storage) -> disks.onStorage(design, object, storage)));
@@ -67,6 +71,12 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             }
         }
         return path(question, object).flatMap(path -> field(question, object, path)).stream().toList();
+    }
+
+    /// Unless a service names a device, only another resource can state where its data is.
+    private boolean isAboutServiceData(Element object) {
+        return object instanceof Primitive resource && facts.agent(resource).is(AgentTrait.KEEPS_DATA)
+                && devices(resource).findAny().isEmpty();
     }
 
     /// The hardware of a node or VM resource is stated on its machine.
