@@ -67,7 +67,8 @@ public final class ReplicaSet {
         if (usualMode() == Mode.ASYNCHRONOUS) {
             return withMode(specified, Mode.SYNCHRONOUS);
         }
-        List<Replica> standbys = specified.stream().filter(each -> !each.primary() && !each.mode().equals(Optional.of(Mode.WITNESS))).toList();
+        List<Replica> standbys =
+                specified.stream().filter(each -> !each.primary() && !each.mode().equals(Optional.of(Mode.WITNESS))).toList();
         boolean lacksSynchronous = !standbys.isEmpty() && withMode(standbys, Mode.ASYNCHRONOUS).size() == standbys.size();
         return lacksSynchronous ? withMode(specified, Mode.ASYNCHRONOUS) : List.of();
     }

@@ -133,7 +133,11 @@ class ConditionsTest {
     @Test
     void aDatabaseThatStartsInTheTimeLeftMeetsItsGoal() throws IOException {
         String untimed = text("array-linked-to-nothing").replace(", times: {start: 10}", ", description: db").replace("{survive: [site]}",
-                "{survive: [host], within: 200}");
+                "{survive: [host], within: 200}").replace("{group: db, members: [vip, pg]}", """
+                        {group: db, members: [fs, vip, pg]}
+                            - primitive: fs
+                              agent: ocf:heartbeat:Filesystem
+                              parameters: {device: '172.20.20.200:/pg', directory: /srv/pg, fstype: nfs}""");
         String condition = goal(CheckAnswer.typing(untimed), "host").at("/conditions/0/condition").asText();
         assertThat(condition).matches("pg starts within \\d+ s");
 

@@ -26,6 +26,12 @@ class Res68ReplicasAreConsistentTest {
     }
 
     @Test
+    void anAgentWithoutAParameterForItsModeTakesAnyMode() {
+        verdict(primary("sql1", Mode.ASYNCHRONOUS), new Replica("sql2", false, Optional.of(Mode.ASYNCHRONOUS), Optional.empty()))
+                .findsNothing();
+    }
+
+    @Test
     void oneReplicaWithDataIsThePrimary() {
         verdict(primary("sql1", Mode.SYNCHRONOUS), Replica.on("sql2")).findsNothing();
         verdict(primary("sql1", Mode.WITNESS)).finds(on("resource.ag-clone").ofCase("primary-witness"));

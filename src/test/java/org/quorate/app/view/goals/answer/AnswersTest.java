@@ -185,7 +185,12 @@ class AnswersTest {
     @Test
     void theStartTimeOfADatabaseMeetsItsCondition() throws Exception {
         show("[host, site]", "[host], within: 300", "ocf:heartbeat:apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}",
-                "ocf:heartbeat:pgsql'");
+                "ocf:heartbeat:pgsql'", "members: [", "members: [fs, ", "  resources:\n", """
+                          resources:
+                            - primitive: fs
+                              agent: ocf:heartbeat:Filesystem
+                              parameters: {device: '192.0.2.200:/pg', directory: /var/lib/pgsql, fstype: nfs}
+                        """);
         window.enter(window.lookup("#answer-times #field-start .text-field").query(), "20");
         Frames.pass();
         window.settle();

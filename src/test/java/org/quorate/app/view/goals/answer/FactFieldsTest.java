@@ -100,6 +100,14 @@ class FactFieldsTest {
     }
 
     @Test
+    void noFieldOfAServiceStatesWhereItsDataIs() throws Exception {
+        Design design = AnswersTest.design("two-rooms", "apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}", "pgsql'");
+        FactFields fields = new FactFields(new Forms(), design.topology(), Facts.of(design.topology()));
+
+        assertThat(fields.of(new Question(MissingFact.VOLUME, Part.of(id(design, "httpd")), List.of()))).isEmpty();
+    }
+
+    @Test
     void aNewSiteHoldsTheWitness() throws Exception {
         Design design = AnswersTest.design("../cases/conditions/complete", ", witness: lobby", "");
         Design answered = withNewObject(design, field(design, MissingFact.WITNESS, Part.of(id(design, "array1"))));
