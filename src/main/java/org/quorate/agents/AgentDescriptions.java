@@ -79,6 +79,12 @@ public final class AgentDescriptions {
                 .anyMatch(each -> each.verb() == Verb.CONNECTS || each.words().stream().anyMatch(ResourceValues::needsFormat4));
     }
 
+    /// Whether they use a trait that format 7 introduced.
+    public static boolean needsFormat7(String statements) {
+        return AgentStatement.parseAll(statements, Verb.ofProfiles()).stream()
+                .anyMatch(each -> each.verb() == Verb.IS && each.words().contains("keeps-data"));
+    }
+
     private Stream<AgentStatement> expanded(AgentStatement statement) {
         if (statement.verb() != Verb.LIKE) {
             return Stream.of(statement);

@@ -47,6 +47,7 @@ final class ProfileText {
     /// The first format that a profile names. One without a version has the keys of the releases before it.
     private static final String FORMAT = "3";
     private static final String FORMAT_4 = "4";
+    private static final String FORMAT_7 = "7";
 
     private static final Form<Map<String, Condition>> CONDITIONS = Forms.map(Optional::of, key -> key, new ConditionForm(), Style.FLOW);
 
@@ -125,8 +126,8 @@ final class ProfileText {
     private static Optional<Written> read(Node root, Reading reading) {
         if (root instanceof Mapping mapping) {
             String format = mapping.value("quorate").orElse(root) instanceof Scalar scalar ? scalar.text() : "";
-            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4).contains(format)).ifPresent(version -> reading.problem(version,
-                    "Unsupported profile format. Use quorate: %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4)));
+            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4, FORMAT_7).contains(format)).ifPresent(version -> reading.problem(version,
+                    "Unsupported profile format. Use quorate: %s, %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4, FORMAT_7)));
             mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
                     .forEach(entry -> reading.problem(entry.key(),
                             "The key agents requires format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
@@ -140,7 +141,9 @@ final class ProfileText {
         if (agent.value() instanceof Scalar statements) {
             try {
                 AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
-                if (!format.equals(FORMAT_4) && AgentDescriptions.needsFormat4(statements.text())) {
+                if (!format.equals(FORMAT_7) && AgentDescriptions.needsFormat7(statements.text())) {
+                    reading.problem(statements, agent.name() + ": the trait keeps-data requires format 7. Use quorate: 7.");
+                } else if (!List.of(FORMAT_4, FORMAT_7).contains(format) && AgentDescriptions.needsFormat4(statements.text())) {
                     reading.problem(statements,
                             agent.name() + ": connects and the filters server and port require format 4. Use quorate: 4.");
                 }

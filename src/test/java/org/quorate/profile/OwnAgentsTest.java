@@ -64,10 +64,17 @@ class OwnAgentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"agents: {a: is server}", "quorate: 5", "quorate: 3\nagents: {a: connects clients 80/tcp}",
             "quorate: 3\nagents: {a: 'uses address {url|server}'}", "quorate: 4\nagents: {a: connects clients 80}",
-            "quorate: 3\nagents: {a: is nothing}",
+            "quorate: 3\nagents: {a: is nothing}", "quorate: 4\nagents: {a: is keeps-data}",
             "quorate: 3\nagents: {a: [is server]}"})
     void aMistakeIsRefused(String profile) {
         assertThatThrownBy(() -> ProfileText.parse("p", profile, Rules.standard())).isInstanceOf(UnusableFileException.class);
+    }
+
+    @Test
+    void format7SaysThatAnAgentKeepsData() throws Exception {
+        String profile = "quorate: 7\nagents: {a: is keeps-data, b: connects clients 80/tcp}";
+
+        assertThat(ProfileText.parse("p", profile, Rules.standard()).agents()).containsKeys("a", "b");
     }
 
     @Test

@@ -342,7 +342,7 @@ public final class ClusterState {
     /// An instance could not be stopped, and nothing more is done to it.
     public ClusterState blocking(String instance) {
         List<Activity> changed = new ArrayList<>(activities);
-        problem.item(instance).ifPresent(item -> changed.set(item.index, changed.get(item.index).marked(Activity.Mark.BLOCKED).marked(Activity.Mark.FAILED)));
+        problem.item(instance).ifPresent(item -> changed.set(item.index, changed.get(item.index).marked(Activity.Mark.BLOCKED)));
         return consistent(nodes, changed);
     }
 

@@ -233,7 +233,7 @@ final class Feasibility {
 
     /// An instance that has failed and is blocked would have to be promoted again, and cannot be.
     private boolean promotes(Rsc rsc) {
-        if (rsc.children.isEmpty() && rsc.failed && rsc.blocked) {
+        if (rsc.children.isEmpty() && work.marks(rsc).contains(Activity.Mark.BLOCKED)) {
             return false;
         }
         return rsc.children.isEmpty() ? isPromoted(rsc) || !rsc.managed && rsc.role == Role.PROMOTED : rsc.children.stream().allMatch(this::promotes);

@@ -194,7 +194,7 @@ final class PacemakerInvariants {
             String reason = reasons.apply(fate);
             require(!reason.isEmpty(), Invariant.REASON, fate.instance() + " has no reason");
             List<List<String>> bans = online.stream().map(node -> cib.bans(fate.resource(), node)).toList();
-            if (fate.turn() == Turn.LOST && outcome.isQuorate() && bans.stream().noneMatch(List::isEmpty)) {
+            if (fate.turn() == Turn.LOST && outcome.isQuorate() && !online.isEmpty() && bans.stream().noneMatch(List::isEmpty)) {
                 boolean isNamed = bans.stream().flatMap(List::stream).anyMatch(reason::contains);
                 require(isNamed, Invariant.REASON, fate.instance() + " stops without naming its ban");
             }
