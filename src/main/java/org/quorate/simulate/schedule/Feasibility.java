@@ -88,6 +88,9 @@ final class Feasibility {
         if (!here && fencing.unfenced(rsc) >= 0) {
             return Reason.UNFENCED;
         }
+        if (!here && fencing.isInBlockedContainer(node)) {
+            return Reason.GUEST;
+        }
         if (isHeldUp(rsc) && (!here || rsc.stop) && !migrates(rsc)) {
             return Reason.FENCING;
         }

@@ -39,8 +39,15 @@ final class FencingReach {
     private boolean isOutOfReach(int node) {
         Item connection = work.problem.connections[node];
         return connection == null ? work.standing.unclean[node] && !canFence(node)
-                : connection.container != null ? !canFenceGuest(work.rsc(connection.container))
+                : connection.container != null ? isInBlockedContainer(node) || !canFenceGuest(work.rsc(connection.container))
                 : !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
+    }
+
+    /// A guest node whose VM has failed and is blocked executes no action, and cannot be fenced.
+    boolean isInBlockedContainer(int node) {
+        Item connection = work.problem.connections[node];
+        return connection != null && connection.container != null
+                && work.marks(work.rsc(connection.container)).contains(Activity.Mark.BLOCKED);
     }
 
     /// Whether the fencing of some node is planned and fails, so that nothing comes of what is planned for afterwards: every start, and every promotion,

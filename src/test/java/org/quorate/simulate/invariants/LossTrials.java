@@ -77,8 +77,8 @@ final class LossTrials {
             }
             Part part = Part.of(node.element());
             boolean stopFails = node.kind() == Node.Kind.GUEST && setup == FencingSetup.FAILS;
-            List<Event> events = stopFails ? List.of(new Event.StopFails(resource))
-                    : List.of(node.kind() == Node.Kind.GUEST ? new Event.Crash(part, Optional.empty()) : new Event.Fail(part));
+            Event event = node.kind() == Node.Kind.GUEST ? new Event.Crash(part, Optional.empty()) : new Event.Fail(part);
+            List<Event> events = stopFails ? List.of(event, new Event.StopFails(resource)) : List.of(event);
             Outcome loss = whatIf.next(whatIf.running(), events);
             PacemakerInvariants invariants = checked(whatIf, resources, loss, label);
             invariants.checkLoss(node.name(), unfenceable);

@@ -22,7 +22,6 @@ import org.quorate.model.Group;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
-import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.placement.Course;
@@ -53,8 +52,10 @@ final class RecoveryOrder {
         facts.resources().all().forEach(this::addParts);
         facts.startOrder().orders().forEach(this::addOrder);
         addNodes(course);
-        actions.stream().filter(RecoveryAction::isOfContainer).forEach(container -> problem.replicaOf(container.fate().instance())
-                .flatMap(BundleReplica::service).map(byInstance::get).ifPresent(inside -> addInside(container, inside)));
+        Map<String, List<RecoveryAction>> byContainer =
+                actions.stream().collect(Collectors.groupingBy(action -> problem.container(action.place()).orElse("")));
+        actions.stream().filter(RecoveryAction::isOfContainer)
+                .forEach(container -> addInside(container, byContainer.getOrDefault(container.fate().instance(), List.of())));
     }
 
     /// The service of a bundle starts after its container, and stops before it.
@@ -241,7 +242,6 @@ final class RecoveryOrder {
 
     /// Returns the node that runs the container in which an action is executed.
     private static Optional<String> containerHost(RecoveryAction action, Course course) {
-        return course.decision().problem().replicaOf(action.fate().instance()).filter(_ -> !action.isOfContainer())
-                .map(replica -> course.decision().assignment().place(replica.container())).flatMap(Placed::runsOn);
+        return course.decision().problem().container(action.place()).map(course.decision().assignment()::place).flatMap(Placed::runsOn);
     }
 }

@@ -126,7 +126,7 @@ class WhatIfBarsTest {
     @Test
     void aClickOnABarOrTheAxisLooksAtThatMoment(FxRobot robot) {
         robot.clickOn(bar(robot, "Fencing of node2 fails"));
-        assertThat(text(robot, "#timeline-time")).isEqualTo("1:19");
+        assertThat(text(robot, "#timeline-time")).isEqualTo("1:39");
         assertThat(text(robot, "#timeline-words")).startsWith("Fencing of node2 fails with level 1 (the BMC of node2 is down)");
         assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 15 · Ends at about ").contains("stonith-timeout");
         assertThat(bar(robot, "Fencing of node2 fails").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("now"));

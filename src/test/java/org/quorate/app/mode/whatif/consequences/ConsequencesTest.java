@@ -125,7 +125,7 @@ class ConsequencesTest {
         Design design = template("scale-out-16-64-64");
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
             assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
-            assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 635 s plus the database's own recovery.");
+            assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 655 s plus the database's own recovery.");
             assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 655 s.",
                     "No resource starts before 9:53: Pacemaker waits until all 4 lost nodes are fenced.");
         });
