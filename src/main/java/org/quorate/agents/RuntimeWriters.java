@@ -93,6 +93,11 @@ public final class RuntimeWriters {
         return find(Place.RESOURCE_UTILIZATION, resource.name(), name).isPresent();
     }
 
+    /// Names the resources that write a capacity of the nodes where they run.
+    public List<String> capacityWriters(String name) {
+        return in(Place.NODE_UTILIZATION, "").filter(value -> value.matches(name)).map(RuntimeValue::resource).toList();
+    }
+
     public boolean writesProperty(String name) {
         return find(Place.PROPERTY, "", name).isPresent();
     }

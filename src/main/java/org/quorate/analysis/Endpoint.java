@@ -68,6 +68,14 @@ public record Endpoint(String name, Optional<String> address, List<Part> needs, 
         return withAttachments(kept.isEmpty() ? List.of(Attachment.uncabled(network, needs.isEmpty())) : kept);
     }
 
+    /// If a port has the address of this endpoint, removes the ports that have another one. They are not in its bond.
+    Endpoint withoutOtherInterfaces() {
+        if (address.isEmpty() || attachments.size() < 2 || attachments.stream().noneMatch(each -> each.hasAddress(address.get()))) {
+            return this;
+        }
+        return withAttachments(attachments.stream().filter(each -> each.address().isEmpty() || each.hasAddress(address.get())).toList());
+    }
+
     /// Places this endpoint on a machine, whose ports it then uses.
     Endpoint hostedOn(Endpoint machine) {
         List<Attachment> extended = attachments.isEmpty() ? machine.attachments

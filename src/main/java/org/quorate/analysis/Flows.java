@@ -188,7 +188,7 @@ public final class Flows {
         }
         boolean isRouted =
                 !end.attachments().isEmpty() && end.attachments().stream().map(Attachment::network).noneMatch(network.get()::equals);
-        return isRouted ? end : end.on(network.get());
+        return isRouted ? end : end.on(network.get()).withoutOtherInterfaces();
     }
 
     Endpoint remoteEnd(Remote remote) {

@@ -14,6 +14,7 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
 import org.quorate.model.ElementId;
+import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -78,13 +79,20 @@ public final class Preferences {
                 exclusive.addAll(points.keySet());
             }
         }
-        if (anyExclusive) {
+        if (anyExclusive && !isInPlainGroup(resource)) {
             scores.ruleOut(scores.places(node -> !exclusive.contains(node)));
         }
         if (clusterNodesOnly) {
             scores.ruleOut(remote);
         }
         return scores;
+    }
+
+    /// Exclusive discovery for such a member restricts only its probes, and not where it runs.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_allocate.c (`apply_exclusive_discovery`); crm_simulate 2.1.5
+    private boolean isInPlainGroup(Resource resource) {
+        return resource instanceof Primitive && facts.resources().outermost(resource) instanceof Group;
     }
 
     /// Whether the scheduler keeps a resource off remote and guest nodes, whatever the constraints say: fence devices,

@@ -1,7 +1,6 @@
 package org.quorate.analysis;
 
 import java.util.List;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
 /// How many probes the first start of the whole cluster asks for: each resource on each node where it may be looked for.
@@ -11,20 +10,16 @@ import org.quorate.model.Resource;
 ///
 /// @param count      of probes
 /// @param everywhere resources that are looked for on all nodes although they could be confined: those that are neither
-///                   VMs nor connections nor fence devices
+///                   VMs of guest nodes nor connections nor fence devices
 public record Probes(long count, List<Resource> everywhere) {
 
     static Probes of(Resources resources, Nodes nodes, Locations locations) {
         List<Resource> everywhere = resources.topLevel().filter(resource -> locations.isLookedForEverywhere(resource))
-                .filter(resource -> resources.primitives(resource).noneMatch(Probes::runsOnClusterNodesOnly)).toList();
+                .filter(resource -> resources.primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly)).toList();
         long clusterNodes = nodes.of(Node.Kind.CLUSTER).count();
         long count = resources.topLevel().flatMap(resources::primitives).filter(primitive -> !primitive.isFenceDevice())
-                .mapToLong(primitive -> runsOnClusterNodesOnly(primitive) ? clusterNodes
+                .mapToLong(primitive -> Preferences.runsOnClusterNodesOnly(primitive) ? clusterNodes
                         : locations.isLookedForEverywhere(primitive) ? nodes.all().size() : locations.allowed(primitive).size()).sum();
         return new Probes(count, everywhere);
-    }
-
-    private static boolean runsOnClusterNodesOnly(Primitive primitive) {
-        return primitive.isFenceDevice() || primitive.isRemoteConnection() || primitive.guestNode().isPresent() || primitive.machine().isPresent();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -64,7 +65,7 @@ final class UseRedundantAddress implements Cure {
     /// A VM uses the ports of its host.
     private static Optional<String> redundantAddress(Machine machine, Network network) {
         List<Port> ports = Ports.on(machine, network.id());
-        boolean isRedundant = ports.size() > 1 || network.bonded() || machine instanceof VirtualMachine;
+        boolean isRedundant = PortBond.of(machine, network).exists() || machine instanceof VirtualMachine;
         return ports.stream().filter(port -> isRedundant && !port.isDynamic()).flatMap(port -> port.address().stream()).findFirst();
     }
 }

@@ -25,7 +25,7 @@ public final class PortAddresses {
             return Addresses.plain(own.get()).equals(Addresses.plain(address));
         }
         Optional<Network> network = topology.find(port.network(), Network.class);
-        boolean isBonded = port.address().isEmpty() && (port.through().isPresent() || network.filter(Network::bonded).isPresent())
+        boolean isBonded = port.address().isEmpty() && network.filter(each -> PortBond.of(all, each).isCertain()).isPresent()
                 && all.stream().anyMatch(other -> other.network().equals(port.network()) && other.fixedAddress().isPresent());
         return !isBonded && network.flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet)).orElse(true);
     }

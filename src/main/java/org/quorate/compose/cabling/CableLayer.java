@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -209,7 +210,7 @@ final class CableLayer {
 
     private void markBonded(CableRow row) {
         List<Host> users = draft.all(Host.class).stream().filter(host -> !Ports.on(host, row.id()).isEmpty()).toList();
-        boolean isBonded = !users.isEmpty() && users.stream().allMatch(host -> CablingDraft.switchesOn(host, row.id()).size() > 1);
+        boolean isBonded = !users.isEmpty() && users.stream().allMatch(host -> PortBond.of(host, row.network()).spansSwitches());
         if (isBonded && cables.containsKey(row.id()) && !devices.isFibreChannel(row.network())) {
             Network network = draft.get(row.id(), Network.class);
             draft.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));

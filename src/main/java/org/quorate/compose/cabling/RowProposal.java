@@ -12,6 +12,7 @@ import org.quorate.address.Subnet;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Links;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -176,7 +177,7 @@ final class RowProposal {
 
     /// A network that has cables keeps their pattern.
     private CableRow withPattern(CableRow row) {
-        boolean hasBonds = topology.all(Host.class).anyMatch(host -> Ports.on(host, row.id()).size() > 1);
+        boolean hasBonds = topology.all(Host.class).anyMatch(host -> PortBond.of(host, row.network()).hasSeveralPorts());
         boolean isRedundant = row.purpose() == Network.Purpose.MANAGEMENT ? separatesPdus(row)
                 : hasBonds || (!isCabled(row) && (row.network().bonded() || needsBonds(row)));
         if (row.purpose() == Network.Purpose.MANAGEMENT

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
@@ -137,9 +138,9 @@ final class NetworkWriter {
 
     /// A network counts as bonded only if every host on it has two switches. A host that runs no node or VM does not count.
     private void markBonded(Network network) {
-        List<List<Port>> bonds = inventory.all(Host.class).filter(this::isInUse).map(host -> portsOn(host, network))
-                .filter(ports -> !ports.isEmpty()).toList();
-        if (!bonds.isEmpty() && bonds.stream().allMatch(NetworkWriter::hasSeveralSwitches)) {
+        List<PortBond> bonds = inventory.all(Host.class).filter(this::isInUse).map(host -> PortBond.of(host, network))
+                .filter(bond -> !bond.switches().isEmpty()).toList();
+        if (!bonds.isEmpty() && bonds.stream().allMatch(PortBond::spansSwitches)) {
             inventory.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));
         }
     }
@@ -147,14 +148,6 @@ final class NetworkWriter {
     private boolean isInUse(Host host) {
         return inventory.memberOn(host.id()).isPresent()
                 || inventory.all(VirtualMachine.class).anyMatch(vm -> vm.host().equals(Optional.of(host.id())));
-    }
-
-    private static List<Port> portsOn(Host host, Network network) {
-        return host.ports().stream().filter(port -> port.network().equals(network.id())).toList();
-    }
-
-    private static boolean hasSeveralSwitches(List<Port> ports) {
-        return ports.stream().flatMap(port -> port.through().stream()).distinct().count() > 1;
     }
 
     private void changePort(MachineRow row, int link, UnaryOperator<Port> change) {

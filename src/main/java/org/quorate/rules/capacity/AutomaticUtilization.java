@@ -29,7 +29,14 @@ public final class AutomaticUtilization {
 
     /// Returns empty if there are no writers.
     public static Optional<Edit> disabling(List<Primitive> writers) {
-        return writers.stream().flatMap(vm -> writtenBy(vm).stream().map(name -> ResourceRemedy.setParameter(vm, SWITCH + name, "false")))
+        return disabling(writers, ATTRIBUTES);
+    }
+
+    /// The same for some of the attributes.
+    static Optional<Edit> disabling(List<Primitive> writers, List<String> attributes) {
+        return writers.stream()
+                .flatMap(vm -> writtenBy(vm).stream().filter(attributes::contains)
+                        .map(name -> ResourceRemedy.setParameter(vm, SWITCH + name, "false")))
                 .reduce((first, next) -> new Edit("Disable automatic utilization in VirtualDomain", first.mergeKey(),
                         first.then(next)::apply));
     }

@@ -7,9 +7,11 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 final class Cap03HostsDeclareWhatIsAsked implements Rule {
 
@@ -20,21 +22,33 @@ final class Cap03HostsDeclareWhatIsAsked implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.capacity().isHeeded() ? facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, node)) : Stream.empty();
+        if (!facts.capacity().isHeeded()) {
+            return Stream.empty();
+        }
+        PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
+        MeasuredCapacity measured = new MeasuredCapacity(facts, trials);
+        return facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, trials, measured, node));
     }
 
-    private static Stream<Problem> lacking(Facts facts, Node node) {
+    private static Stream<Problem> lacking(Facts facts, PlacementTrials trials, MeasuredCapacity measured, Node node) {
         Set<String> declared = Capacity.amounts(facts.nodes().utilization(node.name())).keySet();
         Map<String, Primitive> asked = new LinkedHashMap<>();
         facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.utilization().isEmpty() && facts.locations().allows(primitive, node))
                 .forEach(primitive -> Capacity.amounts(primitive.utilization()).forEach((name, amount) -> {
-                    if (amount > 0 && !declared.contains(name)) {
-                        asked.putIfAbsent(name, primitive);
+                    if (amount > 0 && !declared.contains(name) && !asked.containsKey(name) && trials.mayRunOn(primitive, node)) {
+                        asked.put(name, primitive);
                     }
                 }));
-        return asked.entrySet().stream().map(entry -> Problem.of("%s requires %s, but %s declares no such capacity."
-                .formatted(entry.getValue().name(), entry.getKey(), node.name()), node.element(), entry.getValue().id()).at(entry.getKey())
-                .because("An undeclared capacity counts as 0, so the resource cannot run on that node."));
+        return asked.entrySet().stream().map(entry -> problem(measured, node, entry.getKey(), entry.getValue()));
+    }
+
+    private static Problem problem(MeasuredCapacity measured, Node node, String attribute, Primitive resource) {
+        Problem problem = Problem.of("%s requires %s, but %s declares no such capacity.".formatted(resource.name(), attribute, node.name()),
+                node.element(), resource.id()).at(attribute);
+        return measured.provides(node, attribute, resource)
+                ? problem.because("NodeUtilization sets this capacity only in the running cluster. Predictions count it as 0.")
+                        .withCase("measured").as(Severity.INFO)
+                : problem.because("An undeclared capacity counts as 0, so the resource cannot run on that node.");
     }
 }

@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 final class Cap04GuestsDeclareWhatIsAsked implements Rule {
 
@@ -16,15 +17,17 @@ final class Cap04GuestsDeclareWhatIsAsked implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
         return facts.capacity().isHeeded() ? facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
-                .filter(primitive -> !primitive.utilization().isEmpty()).flatMap(primitive -> lacking(facts, primitive)) : Stream.empty();
+                .filter(primitive -> !primitive.utilization().isEmpty()).flatMap(primitive -> lacking(facts, trials, primitive))
+                : Stream.empty();
     }
 
-    private static Stream<Problem> lacking(Facts facts, Primitive primitive) {
+    private static Stream<Problem> lacking(Facts facts, PlacementTrials trials, Primitive primitive) {
         return facts.locations().preferred(primitive).stream().filter(node -> !node.isClusterNode())
-                .filter(node -> facts.locations().allows(primitive, node))
                 .flatMap(node -> Capacity.amounts(primitive.utilization()).entrySet().stream()
                         .filter(need -> need.getValue() > 0 && !Capacity.amounts(facts.nodes().utilization(node.name())).containsKey(need.getKey()))
+                        .filter(_ -> trials.mayRunOn(primitive, node))
                         .map(need -> Problem.of("%s requires %s, but %s %s declares no such capacity."
                                 .formatted(primitive.name(), need.getKey(), node.kind().term(), node.name()), primitive.id(), node.element())
                                 .at(need.getKey())

@@ -31,16 +31,19 @@ final class Dom07HostsInSeveralDomains implements OutageRule {
     private static Stream<Problem> problem(Facts facts, Primitive vm) {
         List<Node> hosts = vm.guestNode().isPresent() ? facts.locations().allowedClusterNodes(vm)
                 : facts.locations().allowed(vm).stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
+        boolean canNest = facts.locations().allowed(vm).stream().anyMatch(node -> node.kind() == Node.Kind.GUEST);
+        String limit = canNest ? "Outside guest nodes, virtual machine %s can run only %s." : "Virtual machine %s can run only %s.";
+        String impact = canNest ? "If %s fails, only guest nodes remain eligible for the virtual machine."
+                : "If %s fails, the virtual machine has no eligible node and stays stopped.";
         if (hosts.size() == 1) {
-            return Stream.of(Problem.of("Virtual machine %s can run only on %s.".formatted(vm.name(), hosts.getFirst().name()), vm.id(),
-                    hosts.getFirst().element())
-                    .because("If that node fails, the virtual machine has no eligible node and stays stopped."));
+            return Stream.of(Problem.of(limit.formatted(vm.name(), "on " + hosts.getFirst().name()), vm.id(), hosts.getFirst().element())
+                    .because(impact.formatted("that node")));
         }
         return facts.failureDomains().all().stream()
                 .filter(domain -> domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.RACK)
                 .filter(domain -> !hosts.isEmpty() && within(domain, hosts) && !within(domain, facts.nodes().clusterNodes())).limit(1)
-                .map(domain -> Problem.of("Virtual machine %s can run only in %s.".formatted(vm.name(), domain), vm.id(), domain.element())
-                        .because("If %s fails, the virtual machine has no eligible node and stays stopped.".formatted(domain)));
+                .map(domain -> Problem.of(limit.formatted(vm.name(), "in " + domain), vm.id(), domain.element())
+                        .because(impact.formatted(domain)));
     }
 
     private static boolean within(FailureDomain domain, List<Node> nodes) {

@@ -2,13 +2,12 @@ package org.quorate.rules.network;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
-import org.quorate.model.Port;
 import org.quorate.model.Switch;
 import org.quorate.rules.Problem;
 import org.quorate.text.Names;
@@ -31,17 +30,12 @@ final class BondsOnOneSwitch {
         List<Bond> bonds = new ArrayList<>();
         for (Host host : facts.topology().all(Host.class).toList()) {
             for (Network network : facts.topology().all(Network.class).toList()) {
-                facts.topology().find(onlySwitch(host, network), Switch.class).filter(device -> !reported.contains(device.id()))
+                facts.topology().find(PortBond.of(host, network).onlySwitch(), Switch.class)
+                        .filter(device -> !reported.contains(device.id()))
                         .ifPresent(device -> bonds.add(new Bond(host, network, device)));
             }
         }
         return Problem.byCause(bonds, bond -> List.of(bond.network().id(), bond.device().id()), same -> problem(same).withCase(caseId));
-    }
-
-    private static Optional<ElementId> onlySwitch(Host host, Network network) {
-        List<Optional<ElementId>> used =
-                host.ports().stream().filter(port -> port.network().equals(network.id())).map(Port::through).toList();
-        return used.size() > 1 && used.stream().allMatch(used.getFirst()::equals) ? used.getFirst() : Optional.empty();
     }
 
     private static Problem problem(List<Bond> same) {

@@ -19,6 +19,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -30,11 +31,13 @@ final class MissingInterfaces {
 
     static Stream<Problem> in(Facts facts) {
         NodeInterfaces interfaces = NodeInterfaces.of(facts);
+        PlacementTrials trials = PlacementTrials.of(facts);
         List<Problem> problems = new ArrayList<>();
         for (Primitive resource : interfaces.users()) {
             Map<Presence, List<String>> lacking = new LinkedHashMap<>();
             for (Map.Entry<Node, Presence> each : interfaces.lacking(resource).entrySet()) {
-                if (each.getValue().answer() == Presence.Answer.NO || each.getValue().isSuspect()) {
+                boolean isMissing = each.getValue().answer() == Presence.Answer.NO || each.getValue().isSuspect();
+                if (isMissing && trials.mayRunOn(resource, each.getKey())) {
                     lacking.computeIfAbsent(each.getValue(), _ -> new ArrayList<>()).add(each.getKey().name());
                 }
             }

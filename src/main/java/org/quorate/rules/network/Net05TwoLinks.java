@@ -1,11 +1,15 @@
 package org.quorate.rules.network;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.addresses.PortBond;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Network;
@@ -13,9 +17,11 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Net05TwoLinks implements Rule {
 
+    private static final int NAMED = 3;
     private static final String IMPACT = "Without bonding, one failed cable or switch splits the cluster.";
 
     @Override
@@ -56,14 +62,36 @@ final class Net05TwoLinks implements Rule {
         }
         Optional<Network> network = facts.topology().find(facts.links().network(0), Network.class);
         if (network.isPresent()) {
-            return network.filter(known -> !known.bonded()).stream()
-                    .map(known -> Problem.of("The cluster has only one corosync link, and that link is not bonded.", known.id())
-                            .because(IMPACT));
+            return unprotected(facts, network.get()).stream();
         }
         return facts.platform().isPresent() || areVirtual(facts) ? Stream.empty()
                 : Stream.of(Problem.of("The cluster has only one corosync link, and it is unknown whether that link is bonded.")
                         .as(Severity.INFO)
                         .because(IMPACT));
+    }
+
+    private static Optional<Problem> unprotected(Facts facts, Network network) {
+        List<String> single = new ArrayList<>();
+        List<String> onOneSwitch = new ArrayList<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            PortBond bond = PortBond.ofFirstLink(facts, node, network);
+            if (!bond.exists()) {
+                single.add(node.name());
+            } else if (bond.onlySwitch().isPresent()) {
+                onOneSwitch.add(node.name());
+            }
+        }
+        if (!single.isEmpty()) {
+            boolean isGeneral = single.size() == facts.nodes().clusterNodes().size();
+            Problem problem = Problem.of("The cluster has only one corosync link, and that link is not bonded%s."
+                    .formatted(isGeneral ? "" : " on " + Names.listed(single, NAMED)), network.id()).because(IMPACT);
+            return Optional.of(!network.bonded() ? problem
+                    : problem.because("Network %s is marked as bonded, but the design has only one cable for the link of %s."
+                            .formatted(network.name(), Names.listed(single, NAMED))));
+        }
+        return onOneSwitch.isEmpty() ? Optional.empty()
+                : Optional.of(Problem.of("The cluster has only one corosync link, and its bond uses only one switch on %s."
+                        .formatted(Names.listed(onOneSwitch, NAMED)), network.id()).because("One failed switch splits the cluster."));
     }
 
     /// What is below the network of virtual machines is for the hypervisor or the cloud to make redundant.

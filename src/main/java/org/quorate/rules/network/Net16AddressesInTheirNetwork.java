@@ -28,6 +28,7 @@ import org.quorate.text.Names;
 final class Net16AddressesInTheirNetwork implements Rule {
 
     static final String RESERVED = "reserved";
+    static final String NO_NETWORK = "no-network";
     static final String FLOATING = "floating";
     static final String INTERFACE = "interface";
     static final String OTHER_INTERFACE = "other-interface";
@@ -50,8 +51,8 @@ final class Net16AddressesInTheirNetwork implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Stream.of(unread(facts), outside(facts), portless(facts), MissingInterfaces.in(facts), ReservedAddresses.floating(facts))
-                .flatMap(problems -> problems);
+        return Stream.of(unread(facts), outside(facts), portless(facts), MissingInterfaces.in(facts), ReservedAddresses.floating(facts),
+                AddressesWithoutNetwork.in(facts)).flatMap(problems -> problems);
     }
 
     /// An address of a link without a known network, on a machine whose addresses are known. A plan may lack a port; an import has

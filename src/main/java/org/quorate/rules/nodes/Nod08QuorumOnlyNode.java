@@ -11,6 +11,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -32,12 +33,18 @@ final class Nod08QuorumOnlyNode implements Rule {
     public Stream<Problem> check(Facts facts) {
         List<Node> nodes = facts.nodes().clusterNodes();
         List<Resource> services = facts.resources().topLevel().filter(Nod08QuorumOnlyNode::isService).toList();
+        PlacementTrials trials = PlacementTrials.of(facts);
         return nodes.size() < 3 ? Stream.empty() : nodes.stream().filter(node -> !facts.nodes().isStandby(node.name())).flatMap(node -> {
             List<Node> peers = nodes.stream().filter(peer -> !peer.equals(node)).toList();
             List<Resource> there = services.stream().filter(service -> drifts(facts, service, node)).toList();
-            return there.isEmpty() ? Stream.empty() : small(facts, node, peers, there)
-                    .or(() -> forgotten(facts, node, peers, services, there)).stream();
+            return problem(facts, node, peers, services, there).flatMap(_ -> problem(facts, node, peers, services,
+                    there.stream().filter(service -> trials.mayRunOn(service, node)).toList())).stream();
         });
+    }
+
+    private static Optional<Problem> problem(Facts facts, Node node, List<Node> peers, List<Resource> services, List<Resource> there) {
+        return there.isEmpty() ? Optional.empty()
+                : small(facts, node, peers, there).or(() -> forgotten(facts, node, peers, services, there));
     }
 
     private static boolean isService(Resource resource) {

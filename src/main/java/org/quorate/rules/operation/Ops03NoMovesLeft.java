@@ -20,6 +20,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 final class Ops03NoMovesLeft implements Rule {
 
@@ -48,7 +49,15 @@ final class Ops03NoMovesLeft implements Rule {
     private static Problem problem(Facts facts, LocationConstraint left) {
         Facts without = Facts.of(facts.topology().withElements(facts.topology().elements().without(List.of(left.id()))));
         Problem problem = stranded(facts, without, left).orElseGet(() -> problem(left));
-        return effect(left).map(text -> problem.because(text + loosened(facts, without))).orElse(problem);
+        return effect(left).filter(_ -> !isOverruled(facts, left)).map(text -> problem.because(text + loosened(facts, without)))
+                .orElse(problem);
+    }
+
+    /// Whether a move names a node on which its resource cannot run.
+    private static boolean isOverruled(Facts facts, LocationConstraint left) {
+        return left.place() instanceof LocationConstraint.OnNode(String name, Score score) && score.orZero() >= 0
+                && left.resources().stream().flatMap(each -> facts.resources().find(each).stream()).anyMatch(
+                        moved -> facts.nodes().find(name).filter(node -> PlacementTrials.of(facts).mayRunOn(moved, node)).isEmpty());
     }
 
     /// A ban that leaves one node, of several, ends all failover. So does one that leaves others only in standby or maintenance.

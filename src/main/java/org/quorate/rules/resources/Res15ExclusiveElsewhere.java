@@ -30,7 +30,13 @@ final class Res15ExclusiveElsewhere implements Rule {
         return all.stream().filter(each -> each.discovery().filter("exclusive"::equals).isEmpty() && isPositive(each))
                 .flatMap(each -> subject(each).filter(exclusive::containsKey).stream().flatMap(resource -> node(each).stream()
                         .filter(node -> !exclusive.getOrDefault(resource, Set.of()).contains(node))
+                        .filter(node -> !isAllowed(facts, resource, node))
                         .map(node -> problem(each, resource, node))));
+    }
+
+    private static boolean isAllowed(Facts facts, String resource, String node) {
+        return facts.resources().find(resource)
+                .flatMap(found -> facts.nodes().find(node).filter(each -> facts.locations().allows(found, each))).isPresent();
     }
 
     private static Problem problem(LocationConstraint location, String resource, String node) {

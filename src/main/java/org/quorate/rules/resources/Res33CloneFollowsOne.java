@@ -15,6 +15,7 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 /// A constraint that names what is cloned instead of the clone places nothing, and one for the promoted role leaves the others alone.
 final class Res33CloneFollowsOne implements Rule {
@@ -31,10 +32,12 @@ final class Res33CloneFollowsOne implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.colocations().all().stream().filter(Res33CloneFollowsOne::tiesEveryInstance)
                 .flatMap(each -> facts.resources().find(each.resource()).filter(Clone.class::isInstance).map(Clone.class::cast).stream()
                         .filter(clone -> runsSeveralTimes(facts, clone))
                         .flatMap(clone -> facts.resources().find(each.with()).filter(with -> runsOnce(facts, with)).stream()
+                                .filter(_ -> trials.startNodes(clone).size() <= 1)
                                 .map(with -> problem(facts, each, clone, with))));
     }
 

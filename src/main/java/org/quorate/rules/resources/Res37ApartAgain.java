@@ -4,10 +4,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 /// Two that are to stand apart, and stay where they are when a failure has brought them together.
 final class Res37ApartAgain implements Rule {
@@ -24,8 +26,15 @@ final class Res37ApartAgain implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.colocations().constraints().stream().filter(each -> each.weight() < 0 && each.weight() > -Score.LIMIT)
-                .flatMap(each -> problem(facts, each).stream());
+                .flatMap(each -> problem(facts, each).filter(_ -> stayTogether(facts, trials, each)).stream());
+    }
+
+    private static boolean stayTogether(Facts facts, PlacementTrials trials, ColocationConstraint apart) {
+        Optional<Resource> dependent = facts.resources().find(apart.resource());
+        Optional<Resource> primary = facts.resources().find(apart.with());
+        return dependent.isPresent() && primary.isPresent() && trials.stayTogether(dependent.get(), primary.get()).orElse(true);
     }
 
     /// At the same strength the dependent one moves away, and the other one stays: so crm_simulate 2.1.5.

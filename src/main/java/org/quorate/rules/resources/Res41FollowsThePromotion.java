@@ -13,6 +13,7 @@ import org.quorate.model.Score;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 /// A group holds on to its node with the stickiness of all of its members, and is drawn to another one by its colocation once.
 final class Res41FollowsThePromotion implements Rule {
@@ -29,6 +30,7 @@ final class Res41FollowsThePromotion implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.colocations().all().stream()
                 .filter(each -> each.weight() > 0 && each.weight() < Score.LIMIT && each.nodeAttribute().isEmpty())
                 .filter(Res41FollowsThePromotion::isWithPromoted)
@@ -37,7 +39,13 @@ final class Res41FollowsThePromotion implements Rule {
                 .flatMap(each -> facts.resources().topLevel()
                         .filter(resource -> resource.name().equals(each.resource()) && !(resource instanceof Clone))
                         .filter(resource -> !isBound(facts, each))
-                        .flatMap(resource -> problem(facts, each, resource).stream()));
+                        .flatMap(resource -> problem(facts, each, resource)
+                                .filter(_ -> staysBehind(facts, trials, each, resource)).stream()));
+    }
+
+    private static boolean staysBehind(Facts facts, PlacementTrials trials, ColocationConstraint colocation, Resource follower) {
+        Resource clone = facts.resources().outermost(facts.resources().find(colocation.with()).orElseThrow());
+        return trials.staysBehind(follower, clone, true).orElse(true);
     }
 
     private static boolean isWithPromoted(ColocationConstraint colocation) {

@@ -1,7 +1,8 @@
 package org.quorate.rules.resources;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +14,6 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
-import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -26,6 +26,7 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -45,11 +46,9 @@ final class Res42StaysWhenNodesReturn implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        Map<String, List<ColocationConstraint>> ties = facts.colocations().all().stream().filter(each -> each.weight() >= Score.LIMIT)
-                .collect(Collectors.groupingBy(ColocationConstraint::with));
-        List<Return> all = facts.resources().topLevel().flatMap(resource -> of(facts, resource).stream())
-                .filter(each -> !isKeptAway(facts, each, ties.getOrDefault(each.resource().name(), List.of()))).toList();
-        return Stream.concat(promoted(facts),
+        PlacementTrials trials = PlacementTrials.of(facts);
+        List<Return> all = facts.resources().topLevel().flatMap(resource -> of(facts, trials, resource).stream()).toList();
+        return Stream.concat(promoted(facts, trials),
                 Stream.of(true, false).map(isUnset -> all.stream().filter(each -> each.isUnset() == isUnset).toList())
                         .filter(alike -> !alike.isEmpty())
                         .map(alike -> Problem.alike(alike.stream().map(Return::resource).toList(),
@@ -62,22 +61,28 @@ final class Res42StaysWhenNodesReturn implements Rule {
     }
 
     /// No score of an agent and no stickiness outweighs INFINITY.
-    private static Stream<Problem> promoted(Facts facts) {
-        return facts.topology().all(LocationConstraint.class)
-                .filter(each -> each.role().filter(Actions::isPromoted).isPresent() && !each.isLeftByCommand())
-                .flatMap(
-                        each -> each.place() instanceof LocationConstraint.OnNode(String node, Score score) && score.orZero() >= Score.LIMIT
-                                ? each.resources().stream()
-                                        .filter(name -> facts.topology().named(Clone.class, name).filter(Clone::isPromotable).isPresent())
-                                        .map(name -> Problem.of(
-                                                "The promoted role of %s fails back to %s as soon as that node returns."
-                                                        .formatted(name, node),
-                                                each.id())
-                                                .withCase("promotion").because(
-                                                        "%s has score INFINITY, so each node failure causes a second outage."
-                                                                .formatted(each.name()))
-                                                .as(Severity.INFO))
-                                : Stream.empty());
+    private static Stream<Problem> promoted(Facts facts, PlacementTrials trials) {
+        List<Problem> problems = new ArrayList<>();
+        for (LocationConstraint each : facts.topology().all(LocationConstraint.class).toList()) {
+            if (each.role().filter(Actions::isPromoted).isPresent() && !each.isLeftByCommand()
+                    && each.place() instanceof LocationConstraint.OnNode(String node, Score score) && score.orZero() >= Score.LIMIT) {
+                each.resources().stream().filter(name -> isPromotedAgain(facts, trials, name, node))
+                        .forEach(name -> problems.add(promotion(each, name, node)));
+            }
+        }
+        return problems.stream();
+    }
+
+    private static boolean isPromotedAgain(Facts facts, PlacementTrials trials, String name, String node) {
+        Optional<Clone> clone = facts.topology().named(Clone.class, name).filter(Clone::isPromotable);
+        Optional<Node> home = facts.nodes().find(node);
+        return clone.isPresent() && home.isPresent() && trials.failsBack(clone.get(), home.get(), true).orElse(true);
+    }
+
+    private static Problem promotion(LocationConstraint preference, String clone, String node) {
+        return Problem.of("The promoted role of %s fails back to %s as soon as that node returns.".formatted(clone, node), preference.id())
+                .withCase("promotion").as(Severity.INFO)
+                .because("%s has score INFINITY, so each node failure causes a second outage.".formatted(preference.name()));
     }
 
     /// @param home    to which it returns
@@ -87,7 +92,7 @@ final class Res42StaysWhenNodesReturn implements Rule {
     private record Return(Resource resource, Node home, int drawn, int held, boolean isUnset) {
     }
 
-    private static Optional<Return> of(Facts facts, Resource resource) {
+    private static Optional<Return> of(Facts facts, PlacementTrials trials, Resource resource) {
         List<Primitive> parts = facts.resources().primitives(resource).toList();
         boolean moves = !(resource instanceof Clone) && !(resource instanceof Bundle) && !parts.isEmpty()
                 && parts.stream().noneMatch(each -> each.isFenceDevice() || each.isRemoteConnection() || each.machine().isPresent()
@@ -97,24 +102,20 @@ final class Res42StaysWhenNodesReturn implements Rule {
                 || facts.locations().of(resource).stream().anyMatch(Constraint::isLeftByCommand)) {
             return Optional.empty();
         }
-        Node home = allowed.stream().reduce((one, other) -> score(facts, resource, other) > score(facts, resource, one) ? other : one)
-                .orElseThrow();
-        int least = allowed.stream().mapToInt(node -> score(facts, resource, node)).min().orElseThrow();
-        int drawn = score(facts, resource, home) - least;
+        List<Node> ranked = allowed.stream().sorted(Comparator.comparingInt(node -> -score(facts, resource, node))).toList();
+        int least = score(facts, resource, ranked.getLast());
+        int second = score(facts, resource, ranked.get(1));
         int held = Stickiness.of(facts, resource);
-        return drawn <= held || !isCreated(facts, home) ? Optional.empty() : Optional.of(new Return(resource, home, drawn, held,
-                parts.stream().allMatch(each -> Stickiness.written(facts, each).isEmpty())));
-    }
-
-    /// Pacemaker creates no remote node from a connection in a group or clone. REM-07 reports that.
-    private static boolean isCreated(Facts facts, Node node) {
-        return node.kind() != Node.Kind.REMOTE || facts.resources().parent(node.name()).isEmpty();
-    }
-
-    /// What has to run with a resource takes it off a node on which it may not run itself.
-    private static boolean isKeptAway(Facts facts, Return drawn, List<ColocationConstraint> ties) {
-        return ties.stream().flatMap(each -> facts.resources().find(each.resource()).stream())
-                .anyMatch(other -> !facts.locations().allows(other, drawn.home()) && !facts.locations().areApart(other, drawn.resource()));
+        List<Node> drawing = ranked.stream().filter(node -> score(facts, resource, node) - least > held).toList();
+        if (drawing.isEmpty()) {
+            return Optional.empty();
+        }
+        // Colocations and capacity can keep a resource off the node with its highest score.
+        Set<String> present = trials.startNodes(resource);
+        boolean isUnset = parts.stream().allMatch(each -> Stickiness.written(facts, each).isEmpty());
+        return drawing.stream().filter(node -> present.contains(node.name()) || node.equals(ranked.getFirst()))
+                .filter(node -> trials.failsBack(resource, node, false).orElse(score(facts, resource, node) - second > held)).findFirst()
+                .map(home -> new Return(resource, home, score(facts, resource, ranked.getFirst()) - least, held, isUnset));
     }
 
     private static int score(Facts facts, Resource resource, Node node) {

@@ -23,6 +23,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 
 /// RES-38 and RES-44 speak of services whose parameters say which files and addresses are theirs.
 final class Res55ServedTogether implements Rule {
@@ -43,12 +44,14 @@ final class Res55ServedTogether implements Rule {
         Set<Primitive> named = Prerequisite.all(facts).map(Prerequisite::bringer).collect(Collectors.toSet());
         Set<String> spoken = facts.topology().all(Primitive.class).filter(each -> FloatingAddress.of(facts, each).isEmpty())
                 .flatMap(Res44WhereItsAddressIs::ownAddresses).collect(Collectors.toSet());
+        PlacementTrials trials = PlacementTrials.of(facts);
         return Stream.of(
                 unused(facts, stacks, each -> facts.agent(each).is(AgentTrait.ADDRESS),
                         each -> FloatingAddress.of(facts, each).filter(address -> !spoken.contains(address)).isPresent(), _ -> true),
                 unused(facts, stacks, each -> facts.agent(each).is(AgentTrait.STORAGE),
                         each -> facts.agent(each).is(AgentTrait.LOCAL_MOUNT) && !named.contains(each), each -> isSingle(facts, each)),
-                facts.colocations().constraints().stream().flatMap(each -> weak(facts, each).stream())).flatMap(each -> each);
+                facts.colocations().constraints().stream().flatMap(each -> weak(facts, trials, each).stream()))
+                .flatMap(each -> each);
     }
 
     /// What serves nothing, while a service has none of its kind.
@@ -109,7 +112,7 @@ final class Res55ServedTogether implements Rule {
     }
 
     /// A wish that is weaker than the one to stay.
-    private static Optional<Problem> weak(Facts facts, ColocationConstraint colocation) {
+    private static Optional<Problem> weak(Facts facts, PlacementTrials trials, ColocationConstraint colocation) {
         if (colocation.weight() <= 0 || facts.colocations().areTied(colocation.resource(), colocation.with())) {
             return Optional.empty();
         }
@@ -119,6 +122,8 @@ final class Res55ServedTogether implements Rule {
                 .filter(_ -> colocation.resources().stream().flatMap(name -> resources.find(name).stream()).map(resources::primitives)
                         .anyMatch(parts -> parts.allMatch(
                                 each -> facts.agent(each).is(AgentTrait.ADDRESS) || facts.agent(each).is(AgentTrait.LOCAL_MOUNT))))
+                .filter(follower -> resources.find(colocation.with())
+                        .filter(primary -> trials.staysBehind(follower, primary, false).orElse(true)).isPresent())
                 .map(follower -> Problem.of("%s stays behind when %s moves: the score of %s is %d, below the stickiness of %d.".formatted(
                         follower.name(), colocation.with(), colocation.name(), colocation.weight(), Stickiness.of(facts, follower)),
                         colocation.id(), follower.id()).withCase("low-score").at("score"));

@@ -24,6 +24,7 @@ import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.eligibility.Admission;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
 /// Compares the nodes of a dependent with those of its primary, and asks the scheduler whether the primary goes on without it.
@@ -36,12 +37,13 @@ final class Res65DependentsCanFollow implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.resources().topLevel().filter(each -> each instanceof Primitive || each instanceof Group)
                 .flatMap(dependent -> facts.colocations().bonds(dependent).stream().filter(Colocations.Bond::together)
-                        .flatMap(bond -> problem(facts, dependent, bond).stream()).limit(1));
+                        .flatMap(bond -> problem(facts, trials, dependent, bond).stream()).limit(1));
     }
 
-    private static Optional<Problem> problem(Facts facts, Resource dependent, Colocations.Bond bond) {
+    private static Optional<Problem> problem(Facts facts, PlacementTrials trials, Resource dependent, Colocations.Bond bond) {
         Resource primary = bond.with();
         boolean isPromoted = bond.constraint().withRole().filter(Actions::isPromoted).isPresent();
         List<Node> usable = facts.locations().allowed(dependent);
@@ -57,8 +59,12 @@ final class Res65DependentsCanFollow implements Rule {
         if (!runs(facts, after, primary, isPromoted) || runs(facts, after, dependent, false)) {
             return Optional.empty();
         }
+        List<String> reached = beyond.stream().filter(node -> trials.mayRunOn(primary, node)).map(Node::name).toList();
+        if (reached.isEmpty()) {
+            return Optional.empty();
+        }
         Problem problem = Problem.of("%s stops when %s %s %s, where %s cannot run.".formatted(dependent.name(), primary.name(),
-                isPromoted ? "is promoted on" : "moves to", Names.listed(beyond.stream().map(Node::name).toList(), 3), dependent.name()),
+                isPromoted ? "is promoted on" : "moves to", Names.listed(reached, 3), dependent.name()),
                 dependent.id(), bond.constraint().id())
                 .because("%s colocates the two resources, but their location constraints differ.".formatted(bond.constraint().name()));
         Problem rated = isPromoted ? problem : problem.as(Severity.INFO);

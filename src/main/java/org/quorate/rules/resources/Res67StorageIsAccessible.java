@@ -14,6 +14,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -34,22 +35,24 @@ final class Res67StorageIsAccessible implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.resources().topLevel().flatMap(resource -> problem(facts, resource).stream());
+        PlacementTrials trials = PlacementTrials.of(facts);
+        return facts.resources().topLevel().flatMap(resource -> problem(facts, trials, resource).stream());
     }
 
-    private static Optional<Problem> problem(Facts facts, Resource resource) {
+    private static Optional<Problem> problem(Facts facts, PlacementTrials trials, Resource resource) {
         StorageUse storage = StorageUse.of(facts);
         List<Node> places = facts.colocations().places(resource, facts.locations());
         List<Node> blind = storage.withoutAccess(resource, places);
-        if (blind.isEmpty()) {
+        List<String> reached = blind.stream().filter(node -> trials.mayRunOn(resource, node)).map(Node::name).toList();
+        if (reached.isEmpty()) {
             return Optional.empty();
         }
-        String nodes = Names.listed(blind.stream().map(Node::name).toList(), NAMED);
+        String nodes = Names.listed(reached, NAMED);
         Optional<StorageUse.Volume> volume = storage.restrictedVolume(resource);
         if (volume.isPresent()) {
             List<String> others = places.stream().filter(node -> !blind.contains(node)).map(Node::name).toList();
             Problem problem = Problem.of("%s can run on %s, which %s no access to volume %s of %s.".formatted(resource.name(), nodes,
-                    Count.form(blind.size(), "has", "have"), volume.get().lun().name(), volume.get().storage().name()), resource.id(),
+                    Count.form(reached.size(), "has", "have"), volume.get().lun().name(), volume.get().storage().name()), resource.id(),
                     volume.get().storage().id()).withCase("volume")
                     .because("The resource fails to start there, which delays its recovery.");
             Problem mapped = blind.stream().allMatch(node -> isLikeUser(node, places, blind)) ? problem.choice(mapping(volume.get(), blind))
@@ -58,7 +61,7 @@ final class Res67StorageIsAccessible implements Rule {
         }
         // REM-22 reports a resource without location constraints.
         return Optional.of(Problem.of("%s uses a disk of the hosts, but can also run on guest %s %s.".formatted(resource.name(),
-                Count.form(blind.size(), "node", "nodes"), nodes), resource.id()).withCase("guest")
+                Count.form(reached.size(), "node", "nodes"), nodes), resource.id()).withCase("guest")
                 .because("In a virtual machine, the device is missing or is a different disk.")
                 .choice(ResourceRemedy.notOnGuestNodes(resource.name()))).filter(_ -> !facts.locations().of(resource).isEmpty());
     }

@@ -4,6 +4,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
 class Cap03HostsDeclareWhatIsAskedTest {
@@ -26,5 +27,18 @@ class Cap03HostsDeclareWhatIsAskedTest {
 
     private static Designs heeded() {
         return Designs.cluster().nodes(2).property("placement-strategy", "balanced");
+    }
+
+    @Test
+    void anAntiColocationWithACloneKeepsItOffTheNode() {
+        RuleVerdict.of(rule, heeded().capacity("node1", "memory", "4096").opaque("vm1").demand("vm1", "memory", "2048").resource("vote")
+                .clone("votes", "vote").location("votes", "node1", "-INFINITY").colocation("vm1", "votes", "-INFINITY")).findsNothing();
+    }
+
+    @Test
+    void nodeUtilizationSetsItLater() {
+        RuleVerdict.of(rule, heeded().capacity("node1", "cpu", "4").opaque("vm1").demand("vm1", "cpu", "2")
+                .resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure"))
+                .finds(on("node2", "vm1").ofCase("measured").at("cpu").as(Severity.INFO));
     }
 }

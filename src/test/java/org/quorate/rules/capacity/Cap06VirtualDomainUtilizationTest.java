@@ -31,4 +31,26 @@ class Cap06VirtualDomainUtilizationTest {
         List.of(names).forEach(name -> designs.capacity("node1", name, "64"));
         return designs;
     }
+
+    @Test
+    void nodeUtilizationMeasuresAllThreeOnXen() {
+        RuleVerdict.of(rule, measured(host()).param("vm1", "hypervisor", "xen:///system")).findsNothing();
+        RuleVerdict.of(rule, measured(host("hv_memory"))).findsNothing();
+    }
+
+    @Test
+    void nodeUtilizationOverwritesADeclaredCapacityWithZero() {
+        RuleVerdict.of(rule, measured(host("hv_memory")).param("vm1", "hypervisor", "qemu:///system"))
+                .finds(on("node1", "vm1").ofCase("measured").stating("hv_memory").omitting("cpu")).everyFixRemoves();
+    }
+
+    @Test
+    void aCapacityThatNodeUtilizationSkipsIsMissing() {
+        RuleVerdict.of(rule, measured(host()).param("measure", "utilization_cpu", "false"))
+                .finds(on("node1", "vm1").stating("cpu").omitting("host_memory")).everyFixRemoves();
+    }
+
+    private static Designs measured(Designs designs) {
+        return designs.opaque("vm1").resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure");
+    }
 }

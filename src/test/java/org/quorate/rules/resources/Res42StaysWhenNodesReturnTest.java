@@ -1,13 +1,16 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Components;
 import org.quorate.model.LocationConstraint;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.simulate.work.CountedWork;
 
 class Res42StaysWhenNodesReturnTest {
 
@@ -65,5 +68,35 @@ class Res42StaysWhenNodesReturnTest {
         RuleVerdict.of(rule, preferring("100").location("ip", "node2", "-INFINITY")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("ip")).findsNothing();
         RuleVerdict.of(rule, preferring("100").location("ip", "node2", "100")).findsNothing();
+    }
+
+    @Test
+    void itsPrimaryDecidesWhereItRuns() {
+        RuleVerdict.of(rule, preferring("100").resource("db").colocation("ip", "db", "INFINITY").meta("db", "resource-stickiness", "500"))
+                .findsNothing();
+    }
+
+    @Test
+    void aDisabledResourceDoesNotMove() {
+        RuleVerdict.of(rule, preferring("100").meta("ip", "target-role", "Stopped")).findsNothing();
+    }
+
+    @Test
+    void theScoresDecideInMaintenanceMode() {
+        RuleVerdict.of(rule, preferring("100").property("maintenance-mode", "true"))
+                .finds(on("ip").ofCase("failback").as(Severity.WARNING));
+    }
+
+    @Test
+    void aLargeDesignGetsFewSimulations() {
+        Designs designs = Designs.cluster().nodes(3).property("stonith-enabled", "false");
+        for (int number = 1; number <= 100; number++) {
+            designs.remote("r" + number).resource("app" + number).location("app" + number, "r" + number, "100");
+        }
+        Facts facts = designs.facts();
+
+        CountedWork work = CountedWork.of(() -> assertThat(rule.check(facts).findFirst().orElseThrow().subjects()).hasSize(100));
+
+        assertThat(work.predictions()).isLessThanOrEqualTo(8);
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.rules.remote.spread;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -11,6 +12,7 @@ import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
 final class Rem21PreferenceIsNotConfinement implements Rule {
@@ -22,8 +24,15 @@ final class Rem21PreferenceIsNotConfinement implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.resources().topLevel()
-                .flatMap(resource -> GuestPreference.of(facts, resource).map(found -> problem(facts, resource, found)).stream());
+                .flatMap(resource -> GuestPreference.of(facts, resource).flatMap(found -> confirmed(trials, resource, found))
+                        .map(found -> problem(facts, resource, found)).stream());
+    }
+
+    private static Optional<GuestPreference> confirmed(PlacementTrials trials, Resource resource, GuestPreference found) {
+        List<Node> strays = found.strays().stream().filter(node -> trials.mayRunOn(resource, node)).toList();
+        return strays.isEmpty() ? Optional.empty() : Optional.of(new GuestPreference(found.preferred(), strays));
     }
 
     private static Problem problem(Facts facts, Resource resource, GuestPreference found) {

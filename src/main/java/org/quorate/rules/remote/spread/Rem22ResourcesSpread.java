@@ -20,6 +20,7 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -39,12 +40,14 @@ final class Rem22ResourcesSpread implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        boolean remotes = facts.nodes().all().stream().anyMatch(node -> !node.isClusterNode());
+        List<Node> remotes = facts.nodes().all().stream().filter(node -> !node.isClusterNode()).toList();
+        PlacementTrials trials = PlacementTrials.of(facts);
         Lazy<GuestOwners> owners = new Lazy<>(() -> new GuestOwners(facts));
-        return !remotes || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
+        return remotes.isEmpty() || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
                 .filter(resource -> !isOnEveryNode(facts, resource) && facts.resources().primitives(resource)
                         .noneMatch(Preferences::runsOnClusterNodesOnly))
-                .flatMap(resource -> problem(facts, resource).or(() -> intoOtherGuests(facts, resource, owners)).stream());
+                .flatMap(resource -> problem(facts, resource).filter(_ -> trials.mayRunOnAny(resource, remotes))
+                        .or(() -> intoOtherGuests(facts, trials, resource, owners)).stream());
     }
 
     /// A clone without roles and without a lower limit is meant for all nodes. Other clones leave the choice of nodes to Pacemaker.
@@ -74,7 +77,7 @@ final class Rem22ResourcesSpread implements Rule {
     }
 
     /// REM-21 reports a resource that prefers only guest nodes.
-    private static Optional<Problem> intoOtherGuests(Facts facts, Resource resource, Lazy<GuestOwners> owners) {
+    private static Optional<Problem> intoOtherGuests(Facts facts, PlacementTrials trials, Resource resource, Lazy<GuestOwners> owners) {
         List<Node> preferred = facts.locations().preferred(resource);
         if (preferred.stream().allMatch(Node::isClusterNode) || preferred.stream().allMatch(GuestOwners::isGuest)
                 || followsAnother(facts, resource)) {
@@ -82,7 +85,8 @@ final class Rem22ResourcesSpread implements Rule {
         }
         List<Node> guests = facts.locations().allowed(resource).stream().filter(GuestOwners::isGuest).toList();
         List<Node> foreign = guests.stream()
-                .filter(node -> !preferred.contains(node) && !isAdmitted(facts, resource, node) && owners.get().of(node).isPresent()).toList();
+                .filter(node -> !preferred.contains(node) && !isAdmitted(facts, resource, node) && owners.get().of(node).isPresent())
+                .filter(node -> trials.mayRunOn(resource, node)).toList();
         // RES-67 reports the same as a warning
         if (foreign.isEmpty() || !StorageUse.of(facts).withoutAccess(resource, foreign).isEmpty()) {
             return Optional.empty();
