@@ -73,7 +73,7 @@ class FormLawTest {
             new Lacked("script.sh", Set.of("RES-60"), "attempts=5 +clone"),
             // pcs config prints neither the attributes nor the utilization of nodes
             new Lacked("listing.txt", Set.of("RES-22", "RES-28", "RES-48"), " rule score"),
-            new Lacked("listing.txt", Set.of("RES-22", "RES-28", "CAP-01", "CAP-03"), "resource utilization"));
+            new Lacked("listing.txt", Set.of("RES-22", "RES-28", "REM-22", "CAP-01", "CAP-03"), "resource utilization"));
 
     @TempDir
     private Path folder;
