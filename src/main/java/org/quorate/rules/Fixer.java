@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
@@ -17,6 +16,7 @@ import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.ExemptRules;
 import org.quorate.simulate.safety.Price;
 
 /// Applies remedies one after the other, each to the design that the one before it made: causes first, so that what follows from them needs
@@ -45,8 +45,12 @@ public final class Fixer {
     public Fixed fix(CheckedDesign start, List<String> only) {
         Decision best = (finding, _) -> Optional.of(finding.fixes().getFirst())
                 .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1);
-        // Goals take longest, so they are simulated after each fix only if all fixes together break one.
-        Fixed fixed = new Run(start, only, best, Optional.of(ChangeGuard::ofFixWithoutGoals)).finish();
+        // Failures and goals take longest, so they are simulated after each fix only if several fixes together make one worse.
+        Run quick = new Run(start, only, best, Optional.of((_, before, after) -> ChangeGuard.ofFixWithoutFailures(before, after)));
+        Fixed fixed = quick.finish();
+        if (!quick.keepsPlacement()) {
+            fixed = new Run(start, only, best, Optional.of(ChangeGuard::ofFixWithoutGoals)).finish();
+        }
         return fixed.applied().isEmpty() || ChangeGuard.keepsGoals(start, fixed.checked()) ? fixed
                 : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
     }
@@ -56,13 +60,22 @@ public final class Fixer {
         return new Run(start, only, decision, Optional.empty()).finish();
     }
 
+    private interface Guard {
+        ChangeGuard of(Finding finding, CheckedDesign before, CheckedDesign after);
+    }
+
+    /// The designs around consecutive fixes of rules that are not exempt.
+    private record Stretch(CheckedDesign before, CheckedDesign after) {
+    }
+
     /// The state of one series of fixes.
     private final class Run {
 
         private final List<String> only;
         private final Decision decision;
         /// Empty if a person decides.
-        private final Optional<BiFunction<CheckedDesign, CheckedDesign, ChangeGuard>> guard;
+        private final Optional<Guard> guard;
+        private final List<Stretch> stretches = new ArrayList<>();
         private final List<Correction> applied = new ArrayList<>();
         private final Set<FindingId> decided = new HashSet<>();
         private final Map<FindingId, List<Price>> unsafe = new HashMap<>();
@@ -70,8 +83,7 @@ public final class Fixer {
         /// Whether a fix was applied after another one was withheld, which may now be safe.
         private boolean mayRetry;
 
-        Run(CheckedDesign start, List<String> only, Decision decision,
-                Optional<BiFunction<CheckedDesign, CheckedDesign, ChangeGuard>> guard) {
+        Run(CheckedDesign start, List<String> only, Decision decision, Optional<Guard> guard) {
             current = start;
             this.only = only;
             this.decision = decision;
@@ -92,19 +104,31 @@ public final class Fixer {
         private void decide(Finding finding) {
             Map<Fix, CheckedDesign> tried = new IdentityHashMap<>();
             Function<Fix, CheckedDesign> result = fix -> tried.computeIfAbsent(fix, _ -> current.after(fix.edit().apply(current.design())));
-            Optional<Fix> chosen = decision.on(finding, fix -> ChangeGuard.ofFix(current, result.apply(fix)).prices());
+            Optional<Fix> chosen = decision.on(finding, fix -> ChangeGuard.ofFix(finding, current, result.apply(fix)).prices());
             Optional<CheckedDesign> changed = chosen.map(result).filter(after -> !after.design().equals(current.design()));
             if (changed.isEmpty()) {
                 return;
             }
-            List<Price> prices = guard.map(each -> each.apply(current, changed.get()).prices()).orElse(List.of());
+            List<Price> prices = guard.map(each -> each.of(finding, current, changed.get()).prices()).orElse(List.of());
             if (prices.isEmpty()) {
                 applied.add(Correction.of(checker.rules(), finding, chosen.orElseThrow(), current, changed.get()));
+                if (!ExemptRules.cover(finding)) {
+                    extendStretch(changed.get());
+                }
                 current = changed.get();
                 mayRetry = !unsafe.isEmpty();
             } else {
                 unsafe.put(finding.id(), prices);
             }
+        }
+
+        private void extendStretch(CheckedDesign changed) {
+            boolean continues = !stretches.isEmpty() && stretches.getLast().after().equals(current);
+            stretches.add(new Stretch(continues ? stretches.removeLast().before() : current, changed));
+        }
+
+        boolean keepsPlacement() {
+            return stretches.stream().allMatch(stretch -> ChangeGuard.keepsPlacement(stretch.before(), stretch.after()));
         }
 
         /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that come last

@@ -6,14 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.finding.Letters;
+import org.quorate.model.edit.Edit;
 
 /// What somebody most likely meant by a name that does not exist.
 public final class NearestName {
 
     private static final int SLIPS = 2;
+    private static final Pattern SERIES_LETTER = Pattern.compile("(?<![a-zA-Z])[a-zA-Z](?![a-zA-Z])");
 
     private NearestName() {
     }
@@ -22,17 +26,53 @@ public final class NearestName {
     ///         ignoring case; empty when there is none or the wrong name is too short to tell. Names with other numbers are other things:
     ///         `node2` is not meant to be `node1`.
     public static Optional<String> of(String wrong, Collection<String> names) {
-        int slips = Math.min(SLIPS, wrong.length() / 3);
-        Optional<String> host = names.stream().filter(name -> isWithDomain(wrong, name) || isWithDomain(name, wrong)).findFirst();
-        return host.isPresent() ? host : slips == 0 ? Optional.empty() : names.stream().filter(name -> numbers(name).equals(numbers(wrong)))
-                .filter(name -> Letters.between(wrong, name) <= slips && isSlipWithinWords(wrong, name)).min(Comparator.comparingInt(name -> Letters.between(wrong, name)));
+        return allOf(wrong, names).stream().findFirst();
     }
 
-    /// What a person can choose from when no name is near enough to be told: at most three with the same numbers and at least half
-    /// of the letters.
+    /// The same, with all names that are equally near.
+    public static List<String> allOf(String wrong, Collection<String> names) {
+        int slips = Math.min(SLIPS, wrong.length() / 3);
+        List<String> hosts = names.stream().filter(name -> isWithDomain(wrong, name) || isWithDomain(name, wrong)).distinct().toList();
+        if (!hosts.isEmpty() || slips == 0) {
+            return hosts;
+        }
+        List<String> near = names.stream().filter(name -> numbers(name).equals(numbers(wrong)))
+                .filter(name -> Letters.between(wrong, name) <= slips && isSlipWithinWords(wrong, name)).distinct().toList();
+        int least = near.stream().mapToInt(name -> Letters.between(wrong, name)).min().orElse(0);
+        return near.stream().filter(name -> Letters.between(wrong, name) == least).toList();
+    }
+
+    /// Returns the object that an automatic fix may assume. It is empty if several names are equally near, or if the wrong name
+    /// can be a former member of a series: `web-c` is not meant to be `web-a`.
+    public static Optional<String> certain(String wrong, Collection<String> names) {
+        List<String> nearest = allOf(wrong, names);
+        return nearest.size() == 1 && !isOfSameSeries(wrong, nearest.getFirst()) ? Optional.of(nearest.getFirst()) : Optional.empty();
+    }
+
+    /// Offers a correction as an automatic fix if the name is [#certain], and otherwise a choice for each of the nearest names.
+    public static Problem offer(Problem problem, String wrong, Collection<String> names, Function<String, Edit> correction) {
+        Optional<String> certain = certain(wrong, names);
+        if (certain.isPresent()) {
+            return problem.fix(correction.apply(certain.get()));
+        }
+        Problem open = problem;
+        for (String name : allOf(wrong, names)) {
+            open = open.choice(correction.apply(name));
+        }
+        return open;
+    }
+
+    private static boolean isOfSameSeries(String wrong, String name) {
+        return !wrong.equalsIgnoreCase(name)
+                && SERIES_LETTER.matcher(wrong).replaceAll("*").equalsIgnoreCase(SERIES_LETTER.matcher(name).replaceAll("*"));
+    }
+
+    /// What a person can choose from when no name is near enough to be told: the nearest names, and at most three with the same
+    /// numbers and at least half of the letters.
     public static List<String> candidates(String wrong, Collection<String> names) {
-        return names.stream().filter(name -> numbers(name).equals(numbers(wrong))).filter(name -> Letters.between(wrong, name) * 2 <= Math.min(wrong.length(), name.length()))
-                .sorted(Comparator.comparingInt(name -> Letters.between(wrong, name))).limit(3).toList();
+        Stream<String> similar = names.stream().filter(name -> numbers(name).equals(numbers(wrong))).filter(name -> Letters.between(wrong, name) * 2 <= Math.min(wrong.length(), name.length()))
+                .sorted(Comparator.comparingInt(name -> Letters.between(wrong, name))).limit(3);
+        return Stream.concat(allOf(wrong, names).stream(), similar).distinct().toList();
     }
 
     /// The names in the order in which they may be meant: first those with the same numbers.

@@ -31,7 +31,8 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.Status;
 
 /// Applies all automatic fixes to each CIB of Pacemaker's scheduler tests below a folder (`-Dquorate.corpus=FOLDER`). crm_simulate
-/// must then run every resource that it ran before, after a fresh start and from the CIB's own status.
+/// must then run every resource that it ran before, after a fresh start and from the CIB's own status. The fixes must also obey
+/// [NothingTakenLaw].
 ///
 /// `-Dquorate.corpus.fixed=N` takes only N small CIBs. `target/corpus-fixes.txt` has the figures, and names each withheld fix.
 @Tag("corpus")
@@ -49,6 +50,9 @@ class FixCorpusTest {
             "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
             "migration-behind-migrating-remote.xml", RESTARTS, "remote-partial-migrate2.xml", RESTARTS);
 
+    /// The CIBs in which a fix breaks [NothingTakenLaw], each with the reason.
+    private static final Map<String, String> KNOWN_VIOLATIONS = Map.of();
+
     /// A larger CIB takes seconds.
     private static final long LARGEST_IN_SAMPLE = 30_000;
 
@@ -58,13 +62,14 @@ class FixCorpusTest {
     private final Checker checker = new Checker(Rules.standard());
     private final Map<String, Integer> counts = new TreeMap<>();
     private final Map<String, String> stops = new TreeMap<>();
+    private final Map<String, List<String>> violations = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
     @Test
-    void automaticFixesStopNothingThatRan() throws IOException {
+    void automaticFixesTakeNothingAway() throws IOException {
         String corpus = System.getProperty("quorate.corpus");
         assumeTrue(corpus != null, "no folder of CIBs is given with -Dquorate.corpus");
         List<Path> files = schedulerTests(Path.of(corpus));
@@ -74,12 +79,15 @@ class FixCorpusTest {
         List<String> report = new ArrayList<>();
         counts.forEach((what, count) -> report.add("%6d %s".formatted(count, what)));
         stops.forEach((name, stop) -> report.add("%s: %s %s".formatted(name, stop, EXCEPTIONS.getOrDefault(name, "UNEXPECTED"))));
+        violations.forEach((name, found) -> report.add("%s: %s %s".formatted(name, found, KNOWN_VIOLATIONS.getOrDefault(name, "UNEXPECTED"))));
         report.addAll(notes);
         Files.write(Path.of("target", "corpus-fixes.txt"), report);
 
         assertThat(counts).containsKey("CIBs compared after a fresh start");
-        assertThat(stops.keySet()).containsExactlyInAnyOrderElementsOf(
-                files.stream().map(file -> file.getFileName().toString()).filter(EXCEPTIONS::containsKey).toList());
+        List<String> names = files.stream().map(file -> file.getFileName().toString()).toList();
+        assertThat(stops.keySet()).containsExactlyInAnyOrderElementsOf(names.stream().filter(EXCEPTIONS::containsKey).toList());
+        assertThat(counts.get("losses and standbys compared")).isPositive();
+        assertThat(violations.keySet()).containsExactlyInAnyOrderElementsOf(names.stream().filter(KNOWN_VIOLATIONS::containsKey).toList());
     }
 
     /// A folder without Pacemaker's sources is taken as a whole.
@@ -126,6 +134,14 @@ class FixCorpusTest {
         if (cib.contains("<node_state")) {
             compare(name, "from their status", StartedCluster::fromStatus, cib, changed, start.design(), fixed);
         }
+        NothingTakenLaw law = new NothingTakenLaw(folder, cib, start.design(), fixed.applied());
+        List<String> broken = law.violations();
+        if (!broken.isEmpty()) {
+            violations.put(name, broken);
+        }
+        long outages = law.comparedOutages();
+        counts.merge("losses and standbys compared", Math.toIntExact(outages), Integer::sum);
+        count(outages > 0 ? "CIBs compared after losses and standbys" : "CIBs without a loss or standby to compare");
     }
 
     private void compare(String name, String when, BiFunction<Path, String, Optional<StartedCluster>> simulation, String cib,

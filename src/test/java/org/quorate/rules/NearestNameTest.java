@@ -22,6 +22,15 @@ class NearestNameTest {
     }
 
     @Test
+    void onlyAnUnrivalledNameIsCertain() {
+        assertThat(NearestName.certain("nod1", List.of("node1", "node2"))).contains("node1");
+        assertThat(NearestName.certain("WEB-A", List.of("web-a", "web-b"))).contains("web-a");
+        assertThat(NearestName.certain("wbe-a", List.of("web-a", "web-b"))).contains("web-a");
+        assertThat(NearestName.certain("web-c", List.of("web-a"))).isEmpty();
+        assertThat(NearestName.certain("db1", List.of("db1.east.example", "db1.west.example"))).isEmpty();
+    }
+
+    @Test
     void anotherWord() {
         assertThat(NearestName.of("rsc_SAP_HA1", List.of("rsc_ip_HA1"))).isEmpty();
         assertThat(NearestName.of("rsc_SPA_HA1", List.of("rsc_SAP_HA1"))).contains("rsc_SAP_HA1");

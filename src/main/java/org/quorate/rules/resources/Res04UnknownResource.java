@@ -62,7 +62,7 @@ final class Res04UnknownResource implements Rule {
                 .because("Pacemaker rejects a CIB with this constraint.")
                 .withCase("unknown").atValue(name);
         List<String> resources = facts.resources().all().map(Resource::name).filter(other -> !constraint.resources().contains(other)).toList();
-        Optional<String> nearest = NearestName.of(name, resources).filter(right -> !isSaidAlready(facts, constraint, name, right));
+        Optional<String> nearest = NearestName.certain(name, resources).filter(right -> !isSaidAlready(facts, constraint, name, right));
         List<String> candidates = NearestName.candidates(name, resources);
         Optional<String> other = nearest.or(() -> candidates.stream().findFirst())
                 .flatMap(right -> NearestName.otherIn(constraint.name(), right, resources));

@@ -63,7 +63,7 @@ final class Res05UnknownNode implements Rule {
                 .atValue(name);
         List<String> nodes = facts.nodes().all().stream().map(Node::name).toList();
         Optional<String> nearest = NodeAliases.find(facts, name).map(Node::name)
-                .or(() -> NearestName.of(name, nodes).filter(right -> NearestName.otherIn(location.name(), right, nodes).isEmpty()));
+                .or(() -> NearestName.certain(name, nodes).filter(right -> NearestName.otherIn(location.name(), right, nodes).isEmpty()));
         if (nearest.isPresent()) {
             return problem.fix(spelled(location, nearest.get())).fix(Remedy.remove(location));
         }

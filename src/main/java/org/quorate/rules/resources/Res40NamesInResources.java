@@ -61,15 +61,13 @@ final class Res40NamesInResources implements Rule {
                         .toList();
         Problem problem = Problem.of("%s contains resource %s, which does not exist."
                 .formatted(resource.name(), name), resource.id()).atValue(name);
-        return NearestName.of(name, free).map(right -> problem.fix(spelled.apply(right))).orElse(problem);
+        return NearestName.offer(problem, name, free, spelled);
     }
 
     private static Problem noTemplate(Facts facts, Primitive primitive, String name) {
         Problem problem = Problem.of("%s uses template %s, which does not exist.".formatted(primitive.name(), name), primitive.id())
                 .atValue(name);
-        return NearestName.of(name, facts.topology().all(Template.class).map(Template::name).toList())
-                .map(right -> problem.fix(
-                        Remedy.change(label(right, name), primitive.id(), Primitive.class, each -> each.withTemplate(Optional.of(right)))))
-                .orElse(problem);
+        return NearestName.offer(problem, name, facts.topology().all(Template.class).map(Template::name).toList(),
+                right -> Remedy.change(label(right, name), primitive.id(), Primitive.class, each -> each.withTemplate(Optional.of(right))));
     }
 }

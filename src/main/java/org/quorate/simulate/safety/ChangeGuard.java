@@ -26,13 +26,28 @@ public final class ChangeGuard {
     }
 
     /// Judges the fix of a finding.
-    public static ChangeGuard ofFix(CheckedDesign before, CheckedDesign after) {
-        return ofFixWithoutGoals(before, after).comparing(new WorseResultPrices(before, after)::ofPromises);
+    public static ChangeGuard ofFix(Finding finding, CheckedDesign before, CheckedDesign after) {
+        return ofChange(before, after).comparingPlacement(finding, before, after);
     }
 
-    /// The same for one of several fixes, if [#keepsGoals] is then asked once for all of them.
-    public static ChangeGuard ofFixWithoutGoals(CheckedDesign before, CheckedDesign after) {
+    /// Judges a change that may be meant to alter where resources can run.
+    public static ChangeGuard ofChange(CheckedDesign before, CheckedDesign after) {
+        return ofFixWithoutFailures(before, after).comparing(new WorseResultPrices(before, after)::ofPromises);
+    }
+
+    /// Judges one of several fixes, if [#keepsGoals] is then asked once for all of them.
+    public static ChangeGuard ofFixWithoutGoals(Finding finding, CheckedDesign before, CheckedDesign after) {
+        return ofFixWithoutFailures(before, after).comparingPlacement(finding, before, after);
+    }
+
+    /// The same if [#keepsPlacement] is also asked for all that are not [exempt][ExemptRules].
+    public static ChangeGuard ofFixWithoutFailures(CheckedDesign before, CheckedDesign after) {
         return common(before, after, Set.of());
+    }
+
+    /// Whether no loss or standby of a node gets worse, and no resource can run where it could not.
+    public static boolean keepsPlacement(CheckedDesign before, CheckedDesign after) {
+        return PlacementChanges.between(before, after).isEmpty();
     }
 
     public static boolean keepsGoals(CheckedDesign before, CheckedDesign after) {
@@ -78,6 +93,10 @@ public final class ChangeGuard {
                 .comparing(() -> FencingLoss.lostMethods(before.facts(), after.facts()))
                 .comparing(() -> FencingLoss.newRemoteWatchdogs(before.facts(), after.facts()))
                 .comparing(() -> StoppedServices.between(before, after)).comparing(() -> CausedFindings.between(before, after));
+    }
+
+    private ChangeGuard comparingPlacement(Finding finding, CheckedDesign before, CheckedDesign after) {
+        return ExemptRules.cover(finding) ? this : comparing(() -> PlacementChanges.between(before, after));
     }
 
     private ChangeGuard comparing(Supplier<List<Price>> comparison) {

@@ -11,7 +11,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding) {
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
-        OUTDATED_SCENARIO, SLOWER_RECOVERY
+        OUTDATED_SCENARIO, SLOWER_RECOVERY, NEW_PLACE
     }
 
     Price(Kind kind, String text) {

@@ -45,7 +45,7 @@ class ChangeGuardTest {
 
     private static List<Price> prices(Design before, Design after) {
         DesignCheck unchanged = DesignCheck.of(CHECKER, before);
-        return ChangeGuard.ofFix(unchanged, unchanged.after(after)).prices();
+        return ChangeGuard.ofChange(unchanged, unchanged.after(after)).prices();
     }
 
     private static List<Kind> kinds(Designs before, Designs after) {
@@ -162,7 +162,7 @@ class ChangeGuardTest {
         assertThat(guard.objection()).isEmpty();
         assertThat(guard.prices()).singleElement().extracting(Price::line).asString()
                 .startsWith("New condition: shop would survive power failures only if ");
-        assertThat(ChangeGuard.ofFix(before, after).prices()).isNotEmpty();
+        assertThat(ChangeGuard.ofChange(before, after).prices()).isNotEmpty();
     }
 
     @Test
@@ -189,11 +189,11 @@ class ChangeGuardTest {
     }
 
     @Test
-    void onlyAdviceMustMakeNoSingleFailureWorse() {
+    void adviceMustMakeNoSingleFailureWorse() {
         DesignCheck before = DesignCheck.of(CHECKER, onHosts().design());
         CheckedDesign after = before.after(banned(onHosts(), "node1", "node2").design());
 
-        assertThat(ChangeGuard.ofFix(before, after).prices()).isEmpty();
+        assertThat(ChangeGuard.ofChange(before, after).prices()).isEmpty();
         assertThat(ChangeGuard.ofAdvice(before, after).prices()).extracting(Price::kind).contains(Kind.WORSE_FAILURE);
     }
 

@@ -7,12 +7,14 @@ import java.util.function.Function;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.task.Newest;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
 
 /// Applies a fix after one click if it is safe, and otherwise previews it with its prices. The guard runs in the background.
@@ -39,6 +41,13 @@ public record GuardedFix(DesignSession session, Newest work, Function<Design, Ch
 
     private List<Price> prices(Meaning meaning, Fix fix) {
         DesignCheck before = DesignCheck.of(checkers.apply(meaning.design()), meaning.design(), meaning.facts());
-        return ChangeGuard.ofFix(before, before.after(fix.edit().apply(meaning.design()))).prices();
+        CheckedDesign after = before.after(fix.edit().apply(meaning.design()));
+        return before.findings().stream().filter(finding -> offers(finding, fix)).findFirst()
+                .map(finding -> ChangeGuard.ofFix(finding, before, after)).orElseGet(() -> ChangeGuard.ofChange(before, after)).prices();
+    }
+
+    /// The fix comes from an earlier check, and edits are never equal.
+    private static boolean offers(Finding finding, Fix fix) {
+        return finding.fixes().stream().anyMatch(each -> each.label().equals(fix.label()));
     }
 }

@@ -43,7 +43,7 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
         List<Finding> settled = correction.settled().stream().filter(each -> visible.contains(each.id())).toList();
         return new Trial(fix, ChangedLines.between(before.design(), after.design()),
                 Stream.concat(Stream.of(finding), without(settled, correction.shown())).toList(),
-                without(correction.shown(), judged.result().findings()).toList(), ChangeGuard.ofFix(before, after).prices());
+                without(correction.shown(), judged.result().findings()).toList(), ChangeGuard.ofFix(finding, before, after).prices());
     }
 
     /// A finding that is only worded anew, since it counts one less, neither goes nor comes.

@@ -50,12 +50,14 @@ final class Fen09TargetsExist implements Rule {
     private static Problem problem(Facts facts, FenceDevice device, String name) {
         Optional<Host> behind = facts.fencePaths().wiring().behind(device, name);
         List<String> meant = behind.isPresent() ? onHost(facts, device, behind.get()) : withoutDevice(facts, device, name);
-        Optional<String> sure = behind.isPresent() ? meant.stream().findFirst() : NearestName.of(name, meant).or(() -> atAddress(facts, name));
+        List<String> possible = possible(facts, device, name).toList();
+        Optional<String> sure = behind.isPresent() ? meant.stream().findFirst().filter(_ -> meant.size() == 1)
+                : NearestName.certain(name, possible).filter(meant::contains).or(() -> atAddress(facts, name));
         Problem problem = Problem.of(device.name() + " targets " + name + ", which does not exist.", device.primitive().id()).atValue(name)
                 .because(sure.flatMap(facts.nodes()::find).filter(node -> facts.fencing().isEnabled() && !facts.fencing().isCovered(node))
                         .map(node -> node.name() + " cannot be fenced, so its resources cannot be recovered if the node fails.")
                         .orElse("If the name is misspelt, the device cannot fence the intended node."));
-        List<String> choices = meant.isEmpty() ? NearestName.of(name, possible(facts, device, name).toList()).stream().toList() : meant;
+        List<String> choices = meant.isEmpty() ? NearestName.allOf(name, possible) : meant;
         if (sure.isPresent() || choices.isEmpty()) {
             return FenceRemedy.offerRemoval(sure.map(node -> problem.fix(TargetRemedy.replace(device, name, node))).orElse(problem),
                     facts, device, name);

@@ -52,16 +52,17 @@ final class Fen21LevelReferences implements Rule {
                 level.target() instanceof FencingLevel.NodeTarget(String node) ? level.index() + " of " + node : level.name());
         Problem problem = unexplained.because(impact);
         List<String> others = level.devices().stream().filter(device -> !device.equals(name)).toList();
-        Optional<String> meant = meant(facts, name, others, device -> fences(device, level));
-        Problem corrected = meant.map(device -> problem.fix(instead(level, name, device)))
-                .or(() -> meant(facts, name, others, device -> isFor(device, level)).map(device -> unexplained
+        Problem offered = NearestName.offer(problem, name, candidates(facts, others, device -> fences(device, level)),
+                device -> instead(level, name, device));
+        Problem corrected = Optional.of(offered).filter(each -> !each.fixes().isEmpty())
+                .or(() -> NearestName.of(name, candidates(facts, others, device -> isFor(device, level))).map(device -> unexplained
                         .because(impact + " Using " + device + " would also power off another node.").meant(instead(level, name, device))))
                 .orElse(problem);
         return FenceRemedy.offerRemoval(corrected, facts, level, name);
     }
 
-    private static Optional<String> meant(Facts facts, String name, List<String> others, Predicate<FenceDevice> fit) {
-        return NearestName.of(name, facts.fencing().devices().stream().filter(fit).map(FenceDevice::name).filter(device -> !others.contains(device)).toList());
+    private static List<String> candidates(Facts facts, List<String> others, Predicate<FenceDevice> fit) {
+        return facts.fencing().devices().stream().filter(fit).map(FenceDevice::name).filter(device -> !others.contains(device)).toList();
     }
 
     private static Edit instead(FencingLevel level, String name, String device) {

@@ -3,6 +3,7 @@ package org.quorate.rules.remote.guests;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -18,9 +19,15 @@ final class Rem18OrderAfterVmImplied implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.startOrder().orders().stream().flatMap(order -> facts.guests().of(order.then()).stream()
                 .filter(remote -> remote.resource().name().equals(order.first()))
+                .filter(remote -> isConfined(facts, order.then(), remote.node()))
                 .map(remote -> Problem.of(order.name() + " is redundant: " + order.then() + " runs inside VM " + order.first()
                 + ", which always starts first.",
                         order.id(), remote.resource().id())
                         .fix(ResourceRemedy.drop(List.of(order)))));
+    }
+
+    /// The constraint stops a resource that only prefers the guest node, when the VM stops. Without it, the resource would move.
+    private static boolean isConfined(Facts facts, String name, Node guest) {
+        return facts.resources().find(name).filter(resource -> facts.locations().allowed(resource).equals(List.of(guest))).isPresent();
     }
 }

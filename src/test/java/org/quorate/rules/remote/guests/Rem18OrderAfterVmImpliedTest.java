@@ -17,6 +17,12 @@ class Rem18OrderAfterVmImpliedTest {
     }
 
     @Test
+    void aPreferenceLeavesTheOrderItsPurpose() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").resource("A").location("A", "g1", "INFINITY").order("vm1", "A"))
+                .findsNothing();
+    }
+
+    @Test
     void anotherVm() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").guest("vm2", "g2").resource("A").confine("A", "g1")
                 .order("vm2", "A")).findsNothing();

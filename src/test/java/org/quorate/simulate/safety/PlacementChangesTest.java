@@ -1,0 +1,131 @@
+package org.quorate.simulate.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.model.Design;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.safety.Price.Kind;
+
+class PlacementChangesTest {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+
+    private static Designs pair() {
+        return Designs.cluster().nodes(2).quorum("two_node", "1").fenceEach().resource("web");
+    }
+
+    private static Designs inGuest() {
+        return Designs.cluster().nodes(3).fenceEach().guest("vm1", "g1").resource("web").location("web", "g1", "INFINITY");
+    }
+
+    private static List<Price> prices(Designs before, Designs after) {
+        return prices(before.design(), after.design());
+    }
+
+    private static List<Price> prices(Design before, Design after) {
+        DesignCheck unchanged = DesignCheck.of(CHECKER, before);
+        return PlacementChanges.between(unchanged, unchanged.after(after));
+    }
+
+    private static List<Kind> kinds(Designs before, Designs after) {
+        return prices(before, after).stream().map(Price::kind).toList();
+    }
+
+    @Test
+    void aMoveOrARenameTakesNothing() {
+        assertThat(kinds(pair(), pair().location("web", "node2", "100"))).isEmpty();
+        Design design = inGuest().design();
+        assertThat(prices(design, Edit.rename(Designs.id("vm1"), "machine").apply(design))).isEmpty();
+    }
+
+    @Test
+    void aLostFailoverCountsWithoutGoals() {
+        assertThat(prices(pair(), pair().location("web", "node2", "-INFINITY"))).extracting(Price::text)
+                .containsExactly("If node1 fails, web would stay stopped.");
+    }
+
+    @Test
+    void aLostPromotionCounts() {
+        Design before = promotable().design();
+        Design banned = promotable().location("all", "node2", "-INFINITY").design();
+        LocationConstraint ban = banned.topology().all(LocationConstraint.class).filter(each -> each.resources().contains("all")).findFirst()
+                .orElseThrow();
+        Design after = Edit.put("", ban.withRole(Optional.of("Promoted"))).apply(banned);
+        assertThat(prices(before, after)).extracting(Price::text).containsExactly("If node1 fails, web would have no promoted instance.");
+    }
+
+    private static Designs promotable() {
+        return Designs.cluster().nodes(2).fenceEach().resource("web", "ocf:pacemaker:Stateful").clone("all", "web").meta("all", "promotable", "true");
+    }
+
+    @Test
+    void aLostQuorumCounts() {
+        assertThat(prices(pair(), Designs.cluster().nodes(2).fenceEach().resource("web"))).extracting(Price::text)
+                .containsExactly("If node1 fails, the cluster would lose quorum.");
+    }
+
+    @Test
+    void aNodeThatCanNoLongerBeFencedCounts() {
+        Designs after = Designs.cluster().nodes(2).quorum("two_node", "1").fence("one", "fence_xvm", "node1").resource("web");
+        assertThat(prices(pair(), after)).extracting(Price::text).containsExactly("If node2 fails, node2 could not be fenced.");
+    }
+
+    @Test
+    void missingFencingHidesNothing() {
+        Designs after = Designs.cluster().nodes(2).resource("web").location("web", "node2", "-INFINITY");
+        assertThat(kinds(Designs.cluster().nodes(2).resource("web"), after)).containsExactly(Kind.WORSE_FAILURE);
+    }
+
+    @Test
+    void maintenanceHidesNothing() {
+        Designs after = pair().property("maintenance-mode", "true").location("web", "node2", "-INFINITY");
+        assertThat(kinds(pair().property("maintenance-mode", "true"), after)).containsExactly(Kind.WORSE_FAILURE);
+    }
+
+    @Test
+    void aResourceMustNotLeaveItsGuest() {
+        assertThat(prices(inGuest().order("vm1", "web"), inGuest())).singleElement().satisfies(price -> {
+            assertThat(price.kind()).isEqualTo(Kind.NEW_PLACE);
+            assertThat(price.text()).startsWith("If g1 fails, web would run on node");
+        });
+    }
+
+    @Test
+    void aNodeCountsThatOnlySeveralFailuresWouldUse() {
+        Designs before = preferringTwo().location("web", "node3", "-INFINITY");
+        assertThat(prices(before, preferringTwo())).extracting(Price::text).containsExactly("web could run on node3, where it cannot run now.");
+    }
+
+    private static Designs preferringTwo() {
+        return Designs.cluster().nodes(3).fenceEach().resource("web").location("web", "node1", "100").location("web", "node2", "50");
+    }
+
+    @Test
+    void oneOfManyEqualGuestsIsNotOverlooked() {
+        assertThat(prices(guests(6), guests(5))).extracting(Price::text).singleElement().asString().startsWith("If g6 fails, app6 ");
+    }
+
+    private static Designs guests(int ordered) {
+        Designs design = Designs.cluster().nodes(3).fenceEach();
+        for (int i = 1; i <= 6; i++) {
+            design.guest("vm" + i, "g" + i).resource("app" + i).location("app" + i, "g" + i, "INFINITY");
+            if (i <= ordered) {
+                design.order("vm" + i, "app" + i);
+            }
+        }
+        return design;
+    }
+
+    @Test
+    void eachExemptRuleExists() {
+        assertThat(ExemptRules.IDS).allMatch(id -> Rules.standard().page(id).isPresent());
+    }
+}
