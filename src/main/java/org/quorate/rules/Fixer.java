@@ -48,11 +48,14 @@ public final class Fixer {
         // Failures and goals take longest, so they are simulated after each fix only if several fixes together make one worse.
         Run quick = new Run(start, only, best, Optional.of((_, before, after) -> ChangeGuard.ofFixWithoutFailures(before, after)));
         Fixed fixed = quick.finish();
-        if (!quick.keepsPlacement()) {
+        if (keepsGoals(start, fixed) && !quick.keepsPlacement()) {
             fixed = new Run(start, only, best, Optional.of(ChangeGuard::ofFixWithoutGoals)).finish();
         }
-        return fixed.applied().isEmpty() || ChangeGuard.keepsGoals(start, fixed.checked()) ? fixed
-                : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
+        return keepsGoals(start, fixed) ? fixed : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
+    }
+
+    private static boolean keepsGoals(CheckedDesign start, Fixed fixed) {
+        return fixed.applied().isEmpty() || ChangeGuard.keepsGoals(start, fixed.checked());
     }
 
     /// Applies what is decided, safe or not. Ends when no finding offers a remedy, or only such as were decided on.

@@ -122,7 +122,7 @@ final class RemedyLaw {
                 Standing after = new Standing(changed);
                 broken(finding, before, after, tool).forEach(sentence -> broken.add(remedy + sentence));
                 if (!fix.choice()) {
-                    ChangeGuard.ofFixWithoutGoals(finding, before.checked, after.checked).prices()
+                    ChangeGuard.ofFixWithoutFailures(before.checked, after.checked).prices()
                             .forEach(price -> broken.add(remedy + price.line()));
                 }
             }

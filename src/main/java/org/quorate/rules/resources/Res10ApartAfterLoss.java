@@ -48,7 +48,7 @@ final class Res10ApartAfterLoss implements RequirementRule {
                 Math.max(0, eligible.size() - losses)),
                         constraints.stream().map(ColocationConstraint::id).toList())
                 .because("Pacemaker then stops a resource instead of letting two share a node.")
-                .fix(Edit.put("Change the colocation score to -1000", constraints.stream()
+                .choice(Edit.put("Change the colocation score to -1000", constraints.stream()
                         .map(each -> each.withScore(Optional.of(new Score("-1000")))).toList())));
     }
 }

@@ -58,7 +58,8 @@ class PlacementChangesTest {
         Design banned = promotable().location("all", "node2", "-INFINITY").design();
         LocationConstraint ban = banned.topology().all(LocationConstraint.class).filter(each -> each.resources().contains("all")).findFirst()
                 .orElseThrow();
-        Design after = Edit.put("", ban.withRole(Optional.of("Promoted"))).apply(banned);
+        Design after = Edit.put("", new LocationConstraint(ban.id(), ban.name(), ban.subject(), Optional.of("Promoted"), ban.place(),
+                ban.discovery(), ban.foreign())).apply(banned);
         assertThat(prices(before, after)).extracting(Price::text).containsExactly("If node1 fails, web would have no promoted instance.");
     }
 
@@ -68,7 +69,7 @@ class PlacementChangesTest {
 
     @Test
     void aLostQuorumCounts() {
-        assertThat(prices(pair(), Designs.cluster().nodes(2).fenceEach().resource("web"))).extracting(Price::text)
+        assertThat(prices(pair(), pair().quorum("two_node", "0"))).extracting(Price::text)
                 .containsExactly("If node1 fails, the cluster would lose quorum.");
     }
 

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -13,6 +14,11 @@ final class Rem18OrderAfterVmImplied implements Rule {
     @Override
     public String id() {
         return "REM-18";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.andNodes();
     }
 
     @Override

@@ -240,6 +240,21 @@ class ProblemsPanelTest {
     }
 
     @Test
+    void aFixThatEndsAFailoverIsPreviewedWithoutGoals(TestWindow window) {
+        window.open(Designs.cluster().nodes(2).fenceEach().resource("web").location("web", "nod1", "-INFINITY").design());
+        Frames.until(() -> window.finds("RES-05"));
+        window.select(Designs.id("loc-web-nod1"));
+        window.settle();
+        Topology unchanged = window.design().topology();
+
+        window.fire("#inspector-findings-line");
+        window.fire("#fix-RES-05");
+        window.settle();
+        assertThat(window.design().topology()).isEqualTo(unchanged);
+        assertThat(window.labels(".label")).anyMatch(text -> text.contains("If node2 fails, web would stay stopped"));
+    }
+
+    @Test
     void anUnsafeFixShowsItsPriceBeforeItIsApplied(TestWindow window) throws Exception {
         List<NamedText> files = new ArrayList<>();
         for (String name : List.of("ordered-apart.crm", "three.conf")) {
