@@ -240,7 +240,7 @@ class ProblemsPanelTest {
     }
 
     @Test
-    void aFixThatEndsAFailoverIsPreviewedWithoutGoals(TestWindow window) {
+    void aFixThatEndsAFailoverIsPreviewedWithoutGoals(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).fenceEach().resource("web").location("web", "nod1", "-INFINITY").design());
         Frames.until(() -> window.finds("RES-05"));
         window.select(Designs.id("loc-web-nod1"));
