@@ -88,6 +88,16 @@ class FixTakesNothingTest {
                 .containsExactly("OPS-03");
     }
 
+    @Test
+    void interleavingMustNotVoidAnAsymmetricOrder() throws IOException, UnusableFileException {
+        Design design = saved("asymmetric-clones.crm");
+        Fixer.Fixed fixed = Fixes.apply(design, List.of());
+        Finding open = fixed.open().stream().filter(finding -> finding.rule().equals("RES-09")).findFirst().orElseThrow();
+
+        assertThat(violations(design, List.of(unguarded("RES-09", open.fixes().getFirst().edit())))).singleElement().asString()
+                .startsWith("RES-09 lets app run on ");
+    }
+
     static Stream<Arguments> ambiguousNames() {
         return Stream.of(
                 Arguments.of("RES-05", Designs.cluster().node("weba").node("webb").node("db").resource("ip").location("ip", "webc", "50")),

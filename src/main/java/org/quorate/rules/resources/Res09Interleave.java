@@ -8,6 +8,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.OrderConstraint;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -40,11 +41,15 @@ final class Res09Interleave implements Rule {
             return Stream.empty();
         }
         if (Misplaced.meta(facts, then, "interleave").filter(CibBoolean::isTrue).isEmpty()) {
-            return Stream.of(Problem.of("%s is ordered after %s but does not have interleave=true."
+            Problem problem = Problem.of("%s is ordered after %s but does not have interleave=true."
                     .formatted(then.name(), first.name()), then.id(), order.id()).withCase("not-set").at("interleave")
                     .because("Each time an instance of %s starts, %s restarts on all nodes, including healthy ones."
-                            .formatted(first.name(), then.name()))
-                    .fix(Remedy.setMeta(then, "interleave", "true")));
+                            .formatted(first.name(), then.name()));
+            Edit interleave = Remedy.setMeta(then, "interleave", "true");
+            return Stream.of(asymmetricOrder(facts, then).map(other -> problem
+                    .because("%s has symmetrical=false. With interleave=true, %s can start although %s is stopped."
+                            .formatted(other.name(), then.name(), other.first()))
+                    .choice(interleave)).orElseGet(() -> problem.fix(interleave)));
         }
         String ofFirst = first.meta("clone-node-max").orElse("1");
         String ofThen = then.meta("clone-node-max").orElse("1");
@@ -54,6 +59,15 @@ final class Res09Interleave implements Rule {
                         then.id(), first.id(), order.id())
                         .because("A change to one instance restarts all instances of the dependent clone.")
                         .withCase("different-node-max").at("clone-node-max").as(Severity.ERROR).fix(Remedy.setMeta(then, "clone-node-max", ofFirst)));
+    }
+
+    /// Such a constraint does not hold back an interleaved instance that has no partner.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_bundle.c (`multi_update_interleave_actions`); crm_simulate
+    private static Optional<OrderConstraint> asymmetricOrder(Facts facts, Clone then) {
+        return facts.startOrder().orders().stream().filter(order -> order.isMandatory() && order.then().equals(then.name()))
+                .filter(order -> order.symmetrical().filter(CibBoolean::isFalse).isPresent() && clone(facts, order.first()).isPresent())
+                .findFirst();
     }
 
     /// With one instance at each end of the constraint, there is nothing to interleave.
