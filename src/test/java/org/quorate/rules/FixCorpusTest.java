@@ -50,9 +50,6 @@ class FixCorpusTest {
             "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
             "migration-behind-migrating-remote.xml", RESTARTS, "remote-partial-migrate2.xml", RESTARTS);
 
-    /// The CIBs in which a fix breaks [NothingTakenLaw], each with the reason.
-    private static final Map<String, String> KNOWN_VIOLATIONS = Map.of();
-
     /// A larger CIB takes seconds.
     private static final long LARGEST_IN_SAMPLE = 30_000;
 
@@ -79,7 +76,7 @@ class FixCorpusTest {
         List<String> report = new ArrayList<>();
         counts.forEach((what, count) -> report.add("%6d %s".formatted(count, what)));
         stops.forEach((name, stop) -> report.add("%s: %s %s".formatted(name, stop, EXCEPTIONS.getOrDefault(name, "UNEXPECTED"))));
-        violations.forEach((name, found) -> report.add("%s: %s %s".formatted(name, found, KNOWN_VIOLATIONS.getOrDefault(name, "UNEXPECTED"))));
+        violations.forEach((name, found) -> report.add("%s: %s UNEXPECTED".formatted(name, found)));
         report.addAll(notes);
         Files.write(Path.of("target", "corpus-fixes.txt"), report);
 
@@ -87,7 +84,7 @@ class FixCorpusTest {
         List<String> names = files.stream().map(file -> file.getFileName().toString()).toList();
         assertThat(stops.keySet()).containsExactlyInAnyOrderElementsOf(names.stream().filter(EXCEPTIONS::containsKey).toList());
         assertThat(counts.get("losses and standbys compared")).isPositive();
-        assertThat(violations.keySet()).containsExactlyInAnyOrderElementsOf(names.stream().filter(KNOWN_VIOLATIONS::containsKey).toList());
+        assertThat(violations).isEmpty();
     }
 
     /// A folder without Pacemaker's sources is taken as a whole.

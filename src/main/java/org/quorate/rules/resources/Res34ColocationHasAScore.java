@@ -27,11 +27,11 @@ final class Res34ColocationHasAScore implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(ColocationConstraint.class)
                 .filter(each -> each.score().filter(score -> !score.text().equals("0")).isEmpty())
-                .map(Res34ColocationHasAScore::problem);
+                .map(each -> problem(facts, each));
     }
 
     /// A score of 0 may be there to switch the constraint off.
-    private static Problem problem(ColocationConstraint colocation) {
+    private static Problem problem(Facts facts, ColocationConstraint colocation) {
         Problem problem = Problem.of("Colocation constraint %s has %s, so %s and %s can run on different nodes."
                 .formatted(colocation.name(),
                         colocation.score().isEmpty() ? "no score" : "score 0", colocation.resource(), colocation.with()), colocation.id())
@@ -39,6 +39,8 @@ final class Res34ColocationHasAScore implements Rule {
         Edit tie = Remedy.change("Colocate %s with %s, with score INFINITY"
                 .formatted(colocation.resource(), colocation.with()), colocation.id(),
                 ColocationConstraint.class, each -> each.withScore(Optional.of(Score.INFINITY)));
-        return colocation.score().isEmpty() ? problem.fix(tie) : problem.choice(tie);
+        // A mandatory colocation of a clone's member (RES-04) can abort the scheduler. Source: crm_simulate 2.1.5
+        boolean namesMember = colocation.resources().stream().anyMatch(name -> facts.resources().cloneOf(name).isPresent());
+        return colocation.score().isEmpty() && !namesMember ? problem.fix(tie) : problem.choice(tie);
     }
 }

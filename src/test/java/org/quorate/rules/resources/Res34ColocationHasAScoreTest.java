@@ -1,10 +1,12 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Fix;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Score;
 import org.quorate.rules.RuleVerdict;
@@ -16,6 +18,11 @@ class Res34ColocationHasAScoreTest {
     private static Designs scored(Optional<Score> score) {
         return Designs.cluster().nodes(2).resource("vip").resource("web").colocation("web", "vip", "5")
                 .change(ColocationConstraint.class, "col-web-vip", each -> each.withScore(score));
+    }
+
+    @Test
+    void theMemberOfACloneIsNotTiedAutomatically() {
+        assertThat(RuleVerdict.of(rule, scored(Optional.empty()).clone("webs", "web")).first().fixes()).singleElement().matches(Fix::choice);
     }
 
     @Test
