@@ -98,6 +98,14 @@ class FixTakesNothingTest {
                 .startsWith("RES-09 lets app run on ");
     }
 
+    @Test
+    void aMandatoryAntiColocationIsWeakenedOnlyOnRequest() {
+        Design design = Designs.cluster().nodes(2).fenceEach().resource("web").resource("db").colocation("web", "db", "-INFINITY").design();
+
+        assertThat(Fixes.apply(design, List.of()).open()).extracting(Finding::rule).contains("RES-10");
+        assertThat(Fixes.apply(design, List.of("RES-10")).applied()).hasSize(1);
+    }
+
     static Stream<Arguments> ambiguousNames() {
         return Stream.of(
                 Arguments.of("RES-05", Designs.cluster().node("weba").node("webb").node("db").resource("ip").location("ip", "webc", "50")),
