@@ -126,8 +126,10 @@ final class ProfileText {
     private static Optional<Written> read(Node root, Reading reading) {
         if (root instanceof Mapping mapping) {
             String format = mapping.value("quorate").orElse(root) instanceof Scalar scalar ? scalar.text() : "";
-            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4, FORMAT_7).contains(format)).ifPresent(version -> reading.problem(version,
-                    "Unsupported profile format. Use quorate: %s, %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4, FORMAT_7)));
+            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4, FORMAT_7).contains(format)).ifPresent(version -> reading
+                    .problem(version,
+                            "Unsupported profile format. Use quorate: %s, %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4,
+                                    FORMAT_7)));
             mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
                     .forEach(entry -> reading.problem(entry.key(),
                             "The key agents requires format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));

@@ -42,7 +42,8 @@ class RecoveryCasesTest {
 
     @Test
     void anAddressStopsIfItsPromotedInstanceIsBlocked() {
-        SimulateAnswer answer = SimulateAnswer.to("src/test/resources/cases/changes/blocked-after-failed-stop.xml", "--do", "stop-fails:db");
+        SimulateAnswer answer = SimulateAnswer.to("src/test/resources/cases/changes/blocked-after-failed-stop.xml", "--do",
+                "stop-fails:db");
 
         assertThat(resource(answer, "vip").path("turn").asText()).isEqualTo("lost");
         assertThat(resource(answer, "vip").path("why").asText()).endsWith("(co)");

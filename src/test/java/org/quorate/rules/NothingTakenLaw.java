@@ -37,7 +37,8 @@ final class NothingTakenLaw {
     long comparedOutages() {
         SimulatedOutages before = clusters.getFirst().get();
         SimulatedOutages after = clusters.getLast().get();
-        return commonOutages(before, after).stream().filter(each -> before.after(each).isPresent() && after.after(each).isPresent()).count();
+        return commonOutages(before, after).stream().filter(each -> before.after(each).isPresent() && after.after(each).isPresent())
+                .count();
     }
 
     /// Returns a line for each fix that breaks the law.

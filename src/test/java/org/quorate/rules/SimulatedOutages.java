@@ -137,7 +137,8 @@ final class SimulatedOutages {
     }
 
     private Document with(Outage outage, Document cib) {
-        List<Element> states = elements(cib, "node_state").stream().filter(each -> each.getAttribute("uname").equals(outage.node())).toList();
+        List<Element> states = elements(cib, "node_state").stream().filter(each -> each.getAttribute("uname").equals(outage.node()))
+                .toList();
         if (outage.isStandby()) {
             states.forEach(state -> setAttribute(state, "standby", "on"));
         } else if (clusterNodes().contains(outage.node())) {
@@ -158,7 +159,8 @@ final class SimulatedOutages {
     private static void ban(Document cib, String resource, String... condition) {
         Element banned = resourceElements(cib).filter(each -> each.getAttribute("id").equals(resource)).findFirst().orElseThrow();
         String id = "law-ban-" + elements(cib, "rsc_location").size();
-        Element location = add(elements(cib, "constraints").getFirst(), "rsc_location", "id", id, "rsc", outermost(banned).getAttribute("id"));
+        Element location = add(elements(cib, "constraints").getFirst(), "rsc_location", "id", id, "rsc", outermost(banned).getAttribute(
+                "id"));
         Element rule = add(location, "rule", "id", id + "-rule", "score", "-INFINITY");
         set(add(rule, "expression", "id", id + "-expression", "attribute", "#uname"), condition);
     }
@@ -216,7 +218,8 @@ final class SimulatedOutages {
     }
 
     private static Element outermost(Element resource) {
-        return resource.getParentNode() instanceof Element parent && !parent.getTagName().equals("resources") ? outermost(parent) : resource;
+        return resource.getParentNode() instanceof Element parent && !parent.getTagName().equals("resources") ? outermost(parent)
+                : resource;
     }
 
     private static Element add(Element parent, String tag, String... namesAndValues) {

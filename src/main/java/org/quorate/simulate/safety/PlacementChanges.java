@@ -53,7 +53,8 @@ final class PlacementChanges {
     static List<Price> between(CheckedDesign before, CheckedDesign after) {
         List<Price> prices = new PlacementChanges(ComparedClusters.asConfigured(before, after).startable()).prices();
         if (prices.isEmpty()) {
-            return ComparedClusters.resumed(before, after).map(resumed -> new PlacementChanges(resumed.startable()).prices()).orElse(prices);
+            return ComparedClusters.resumed(before, after).map(resumed -> new PlacementChanges(resumed.startable()).prices()).orElse(
+                    prices);
         }
         return prices;
     }

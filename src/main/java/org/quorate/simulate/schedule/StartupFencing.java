@@ -35,8 +35,8 @@ public final class StartupFencing {
     /// Returns the primitives that never start, by name. One node without unfencing blocks all nodes, because starts wait for its probes.
     static Map<String, Reason> blocked(Facts facts, FreshStart planned) {
         SchedulingProblem problem = planned.problem();
-        List<SchedulerNode> remotes = problem.options.unfencing() ?
-                remotesWithoutUnfencing(facts, planned, facts.version().isAtLeast(WATCHDOG_CANNOT_UNFENCE_SINCE)) : List.of();
+        List<SchedulerNode> remotes = problem.options.unfencing() ? remotesWithoutUnfencing(facts, planned, facts.version().isAtLeast(
+                WATCHDOG_CANNOT_UNFENCE_SINCE)) : List.of();
         boolean fencingFails = facts.strays().stream().anyMatch(node -> failsFor(facts, node));
         boolean unfencingFails =
                 problem.options.unfencing() && facts.nodes().clusterNodes().stream().anyMatch(node -> lacksDevice(facts, node.name()));

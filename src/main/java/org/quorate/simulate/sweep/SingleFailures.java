@@ -157,7 +157,8 @@ public final class SingleFailures {
         }
         Map<String, ServiceEffect> effects = reader.of(outcome, impact.results());
         List<FencingOutcome> stranded = outcome.fenced().stream().filter(each -> isStranded(each, plan, outcome)).toList();
-        boolean isShareable = stranded.isEmpty() && unavailable.isEmpty() && effects.values().stream().allMatch(effect -> effect.doubt().isEmpty())
+        boolean isShareable = stranded.isEmpty() && unavailable.isEmpty() && effects.values().stream().allMatch(effect -> effect.doubt()
+                .isEmpty())
                 && Collections.disjoint(equivalents.abandonedNodes(plan), outcome.after().placement().values());
         return new Simulation(footprint, lost, unavailable, effects, capacity.demand(() -> outcome.decision().assignment()),
                 RecoveryTimes.of(outcome, impact), stranded, isShareable);

@@ -22,7 +22,8 @@ class Res34ColocationHasAScoreTest {
 
     @Test
     void theMemberOfACloneIsNotTiedAutomatically() {
-        assertThat(RuleVerdict.of(rule, scored(Optional.empty()).clone("webs", "web")).first().fixes()).singleElement().matches(Fix::choice);
+        assertThat(RuleVerdict.of(rule, scored(Optional.empty()).clone("webs", "web")).first().fixes()).singleElement().matches(
+                Fix::choice);
     }
 
     @Test

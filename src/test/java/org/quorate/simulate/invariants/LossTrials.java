@@ -37,7 +37,8 @@ final class LossTrials {
 
     /// @param selected chooses the losses by their labels
     LossTrials(XmlElement cib, Predicate<String> selected, Path folder) {
-        configuration = new XmlElement("cib", cib.attributes(), cib.children().stream().filter(each -> !each.name().equals("status")).toList());
+        configuration = new XmlElement("cib", cib.attributes(), cib.children().stream().filter(each -> !each.name().equals("status"))
+                .toList());
         this.selected = selected;
         this.folder = folder;
     }
@@ -85,7 +86,8 @@ final class LossTrials {
             if (!stopFails) {
                 String failure = node.isClusterNode() ? "--node-fail=" + node.name()
                         : "--op-inject=%s_monitor_10000@%s=%d".formatted(resource, holder, node.kind() == Node.Kind.GUEST ? 7 : 1);
-                invariants.checkOrder(CrmGraph.of(running, List.of(failure, "--quorum=" + loss.isQuorate()), folder).orElse(CrmGraph.EMPTY));
+                invariants.checkOrder(CrmGraph.of(running, List.of(failure, "--quorum=" + loss.isQuorate()), folder).orElse(
+                        CrmGraph.EMPTY));
                 comparedWaits += invariants.comparedWaits();
             }
             if (setup == FencingSetup.AS_CONFIGURED) {

@@ -169,7 +169,8 @@ final class PacemakerInvariants {
     void checkOutages(List<ServiceResult> services) {
         for (ServiceResult service : services) {
             for (String member : service.unit().members()) {
-                List<Fate> instances = outcome.fates().stream().filter(fate -> fate.from().isPresent() && isInstance(fate, member)).toList();
+                List<Fate> instances = outcome.fates().stream().filter(fate -> fate.from().isPresent() && isInstance(fate, member))
+                        .toList();
                 boolean restarts = instances.size() == 1 && RESTARTS.contains(instances.getFirst().turn());
                 require(!restarts || !WITHOUT_OUTAGE.contains(service.state()), Invariant.OUTAGE, member + " restarts without an outage");
             }

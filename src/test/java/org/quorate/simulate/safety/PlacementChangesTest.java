@@ -56,7 +56,8 @@ class PlacementChangesTest {
     void aLostPromotionCounts() {
         Design before = promotable().design();
         Design banned = promotable().location("all", "node2", "-INFINITY").design();
-        LocationConstraint ban = banned.topology().all(LocationConstraint.class).filter(each -> each.resources().contains("all")).findFirst()
+        LocationConstraint ban = banned.topology().all(LocationConstraint.class).filter(each -> each.resources().contains("all"))
+                .findFirst()
                 .orElseThrow();
         Design after = Edit.put("", new LocationConstraint(ban.id(), ban.name(), ban.subject(), Optional.of("Promoted"), ban.place(),
                 ban.discovery(), ban.foreign())).apply(banned);
@@ -64,7 +65,8 @@ class PlacementChangesTest {
     }
 
     private static Designs promotable() {
-        return Designs.cluster().nodes(2).fenceEach().resource("web", "ocf:pacemaker:Stateful").clone("all", "web").meta("all", "promotable", "true");
+        return Designs.cluster().nodes(2).fenceEach().resource("web", "ocf:pacemaker:Stateful").clone("all", "web").meta("all",
+                "promotable", "true");
     }
 
     @Test
@@ -102,7 +104,8 @@ class PlacementChangesTest {
     @Test
     void aNodeCountsThatOnlySeveralFailuresWouldUse() {
         Designs before = preferringTwo().location("web", "node3", "-INFINITY");
-        assertThat(prices(before, preferringTwo())).extracting(Price::text).containsExactly("web could run on node3, where it cannot run now.");
+        assertThat(prices(before, preferringTwo())).extracting(Price::text).containsExactly(
+                "web could run on node3, where it cannot run now.");
     }
 
     private static Designs preferringTwo() {

@@ -118,7 +118,8 @@ public final class PlacementStage {
         Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());
         List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate))
                 .map(fate -> withCutPath(before.paths(), fate))
-                .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).map(fate -> withReasonForMove(plan, fate)).toList());
+                .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).map(fate -> withReasonForMove(plan, fate))
+                .toList());
         return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
     }
 

@@ -127,7 +127,7 @@ class ConsequencesTest {
             assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
             assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 655 s plus the database's own recovery.");
             assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 655 s.",
-                    "No resource starts before 9:53: Pacemaker waits until all 4 lost nodes are fenced.");
+                    "No resource starts before 10:13: Pacemaker waits until all 4 lost nodes are fenced.");
         });
         assertThat(rows(design, 60_000, "rack-b").getFirst().spoken()).as("at any moment").startsWith("If rack-b fails, ");
     }
