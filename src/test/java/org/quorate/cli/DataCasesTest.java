@@ -25,16 +25,19 @@ class DataCasesTest {
 
     private static final String MIRROR = "local-mirror-without-drbd";
     private static final String FENCING = "  fencing: {by: [controller], secret: bmc}\n";
-    private static final String DRBD = """
-                - {primitive: drbd, agent: "ocf:linbit:drbd", parameters: {drbd_resource: %s}}
-                - {clone: disks, of: drbd, meta: {promotable: "true", notify: "true", promoted-max: 2}}
-              constraints: [%s]
-            """;
     private static final String TIED = """
             {order: o1..o2, first: disks, firstAction: promote, then: "vm-box{n}", thenAction: start}, \
             {colocation: c1..c2, resource: "vm-box{n}", with: disks, withRole: Promoted, score: INFINITY}""";
     private static final String REPLICAS = "{node: oak2}, {node: oak3}";
     private static final List<String> MODES = List.of("", ", mode: synchronous", ", mode: asynchronous");
+
+    private static String drbd(String name, String constraints) {
+        return """
+                    - {primitive: drbd, agent: "ocf:linbit:drbd", parameters: {drbd_resource: %s}}
+                    - {clone: disks, of: drbd, meta: {promotable: "true", notify: "true", promoted-max: 2}}
+                  constraints: [%s]
+                """.formatted(name, constraints);
+    }
 
     /// @param edits pairs of an old and a new text
     private static String text(String name, String... edits) throws IOException {
@@ -80,7 +83,7 @@ class DataCasesTest {
             vm-disks | '{location: l, resource: disks, node: n2, score: -INFINITY}' | disk1 replication
             """)
     void onlyDrbdForTheseDisksOnAllTheirHostsReplicatesThem(String name, String constraint, String expected) throws IOException {
-        String design = text(MIRROR, FENCING, DRBD.formatted(name, constraint.replace("TIED", TIED)) + FENCING, "- {survive",
+        String design = text(MIRROR, FENCING, drbd(name, constraint.replace("TIED", TIED)) + FENCING, "- {survive",
                 "- {services: [vm-box1, vm-box2], survive");
         assertThat(result(design)).containsExactly(expected);
     }

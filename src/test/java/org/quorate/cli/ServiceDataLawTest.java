@@ -16,21 +16,6 @@ class ServiceDataLawTest {
     private static final List<String> OTHERS = List.of("systemd:nginx", "ocf:pacemaker:Dummy", "systemd:shop");
     private static final int AGENTS_FOR_EACH_LAYOUT = 3;
 
-    private static final String DESIGN = """
-            quorate: 6
-            goals: [{services: [%s], survive: [%s]}]
-            topology:
-              hosts: [{name: n1..n3, hypervisor: KVM, controller: {address: "198.51.100.{n}"}}]
-              storage: [{name: san, protocol: FC, luns: [{name: data, device: /dev/mapper/data}, {name: images}]}]
-              virtualMachines: [%s]
-            cluster:
-              name: demo
-              nodes: [{node: n1..n3, addresses: ["192.0.2.{n}"]}]
-              resourceDefaults: {resource-stickiness: 100}
-              resources: [{primitive: app, agent: "%s"}, %s]
-              constraints: [%s]
-              fencing: {by: [controller], secret: bmc}
-            """;
     private static final String MOUNT = mount("/dev/mapper/data", "xfs");
     private static final String GROUP = ", {group: all, members: [fs, app]}";
     private static final String ORDER = ", {order: o, first: fs, then: app}";
@@ -52,7 +37,21 @@ class ServiceDataLawTest {
     private record Layout(String name, boolean losesData, String service, String vms, String resources, String constraints) {
 
         String text(String agent, String kind) {
-            return DESIGN.formatted(service, kind, vms, agent, resources, constraints);
+            return """
+                    quorate: 6
+                    goals: [{services: [%s], survive: [%s]}]
+                    topology:
+                      hosts: [{name: n1..n3, hypervisor: KVM, controller: {address: "198.51.100.{n}"}}]
+                      storage: [{name: san, protocol: FC, luns: [{name: data, device: /dev/mapper/data}, {name: images}]}]
+                      virtualMachines: [%s]
+                    cluster:
+                      name: demo
+                      nodes: [{node: n1..n3, addresses: ["192.0.2.{n}"]}]
+                      resourceDefaults: {resource-stickiness: 100}
+                      resources: [{primitive: app, agent: "%s"}, %s]
+                      constraints: [%s]
+                      fencing: {by: [controller], secret: bmc}
+                    """.formatted(service, kind, vms, agent, resources, constraints);
         }
     }
 

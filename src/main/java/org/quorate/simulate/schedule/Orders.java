@@ -106,7 +106,8 @@ final class Orders {
     private void pair(Rsc instance, Rsc first, Ordering ordering) {
         int node = instance.location();
         Rsc partner = node < 0 ? null : on(first, node);
-        if (node >= 0 && (partner == null || !does(partner, ordering.firstAction()))) {
+        // An asymmetric order does not hold back an instance without a partner.
+        if (node >= 0 && (partner == null ? ordering.symmetrical() : !does(partner, ordering.firstAction()))) {
             block(instance, ordering);
         }
     }

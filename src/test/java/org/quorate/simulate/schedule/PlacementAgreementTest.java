@@ -3,7 +3,9 @@ package org.quorate.simulate.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.ProofSize;
 import org.quorate.RealTool;
+import org.quorate.analysis.Facts;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 
 /// The built-in scheduler, held against Pacemaker's own: on templates, examples and random clusters, from nothing, settled and after
 /// random events.
@@ -46,6 +51,15 @@ class PlacementAgreementTest {
     @Test
     void startsAnOrderingLoopThroughAGuestNode() throws CrmSimulate.Failure {
         assertThat(Question.random(132).getFirst().compare(tool()).different()).isEmpty();
+    }
+
+    @Test
+    void startsAnInterleavedCloneThatIsOrderedAsymmetricallyAfterAStoppedOne() throws Exception {
+        String text = Files.readString(Path.of("src/test/resources/cases/fixes/asymmetric-clones.crm"))
+                .replace("clone apps app", "clone apps app meta interleave=true") + "property stonith-enabled=false\n";
+        Facts facts = Facts.of(Importer.read(List.of(new NamedText("crm", text)), false).design().topology());
+
+        assertThat(new Question("asymmetric", ClusterState.fresh(SchedulingProblem.of(facts))).compare(tool()).different()).isEmpty();
     }
 
     @Test
