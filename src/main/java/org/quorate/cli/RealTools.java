@@ -31,6 +31,7 @@ final class RealTools {
 
     private static final Pattern LINE = Pattern.compile("^(?:\\([^)]*\\)\\s*)?(error|warning):\\s*(.*)$", Pattern.CASE_INSENSITIVE);
     private static final Pattern UNRESOLVED = Pattern.compile("failed to parse (?:bindnet|node) address '([^']*)'");
+    private static final Pattern LOG_FILE = Pattern.compile("(?m)^( *logfile: ).*");
     private static final long PATIENCE_SECONDS = 60;
     /// what corosync-keygen writes; corosync wants to see a key where the configuration asks for encryption
     private static final int KEY_BYTES = 256;
@@ -46,7 +47,7 @@ final class RealTools {
             verdicts.addAll(corosync(design, folder));
             return verdicts;
         } finally {
-            for (String name : List.of("cib.xml", "online.xml", "corosync.conf", "authkey", "output")) {
+            for (String name : List.of("cib.xml", "online.xml", "corosync.conf", "corosync.log", "authkey", "output")) {
                 Files.deleteIfExists(folder.resolve(name));
             }
             Files.deleteIfExists(folder);
@@ -70,7 +71,9 @@ final class RealTools {
         }
         Path key = Files.write(folder.resolve("authkey"), new byte[KEY_BYTES]);
         String withKey = configuration.text().replaceFirst("totem \\{\n", Matcher.quoteReplacement("totem {\n    keyfile: " + key + "\n"));
-        Path file = Files.writeString(folder.resolve("corosync.conf"), withKey);
+        // corosync opens the log file even for a test, and this computer's user may not be allowed to.
+        String withLog = LOG_FILE.matcher(withKey).replaceAll("$1" + Matcher.quoteReplacement(folder.resolve("corosync.log").toString()));
+        Path file = Files.writeString(folder.resolve("corosync.conf"), withLog);
         Outcome tested = run(folder, List.of("corosync", "-t", "-c", file.toString()));
         Matcher name = UNRESOLVED.matcher(tested.text());
         if (tested.code() != 0 && name.find() && Addresses.isPossible(name.group(1)) && !Addresses.isNumeric(name.group(1))) {

@@ -69,7 +69,7 @@ class ListingsTest {
         List<String> resources = List.of("first", "fs", "vm");
 
         assertThat(answer.resources("migrated")).containsExactly("first a>b node-gone");
-        assertThat(answer.resources("moved")).containsExactly("fs a>b -", "vm a>b needed-starts-anew");
+        assertThat(answer.resources("moved")).containsExactly("fs a>b node-gone", "vm a>b needed-starts-anew");
         assertThat(Stream.of("stop", "machines", "services").flatMap(kind -> answer.steps(kind).stream()))
                 .extracting(step -> step.path("begin").asDouble(), step -> Stated.in(step.path("text").asText(), resources).getFirst())
                 .containsExactly(tuple(0.5, "vm"), tuple(2.5, "fs"), tuple(4.5, "first"), tuple(14.5, "fs"), tuple(16.5, "vm"));

@@ -106,7 +106,7 @@ class PlacementTest {
         assertThat(alone.steps("stop")).noneMatch(step -> step.path("text").asText().contains("vm1"));
         SimulateAnswer guests =
                 SimulateAnswer.to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--do", "standby:node1");
-        assertThat(guests.resources("migrated")).containsExactly("remote1 node1>node2 -", "vm-guest2 node1>node2 -");
+        assertThat(guests.resources("migrated")).containsExactly("remote1 node1>node2 node-gone", "vm-guest2 node1>node2 node-gone");
         assertThat(guests.resources("restarted")).as("what runs in the guest runs on").isEmpty();
         assertThat(SimulateAnswer.to("vm-migrates.xml", "--fail", "host:n1").resources("moved")).contains("vm1 n1>n2 node-gone");
     }

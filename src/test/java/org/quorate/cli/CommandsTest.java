@@ -151,6 +151,30 @@ class CommandsTest {
     }
 
     @Test
+    void aLogFileThatThisMachineCannotWriteIsNoFault() {
+        RealTool.require("corosync");
+        Outcome outcome = runWith("""
+                totem {
+                    version: 2
+                    cluster_name: shop
+                }
+                nodelist {
+                    node {
+                        ring0_addr: 192.0.2.1
+                        name: n1
+                        nodeid: 1
+                    }
+                }
+                logging {
+                    to_logfile: yes
+                    logfile: /no/such/folder/corosync.log
+                }
+                """, "check", "--tools", "-");
+
+        assertThat(outcome.out()).startsWith("Check ").doesNotContainPattern("error +corosync");
+    }
+
+    @Test
     void aNameThatThisMachineDoesNotKnowIsNoFault() {
         RealTool.require("crm_verify");
         RealTool.require("corosync");

@@ -61,6 +61,7 @@ class NeedsTest {
 
     @Test
     void makeEveryObjectOneThatAClusterTakes() throws IOException, UnusableFileException {
+        RealTool.require("cibadmin");
         for (Design design : List.of(RandomShop.of(1), RandomShop.of(2), example("05-constraints"), example("07-tags-acls-alerts"),
                 example("09-crmsh-lab"))) {
             for (ClusterElement element : design.topology().all(ClusterElement.class)

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
@@ -29,6 +30,7 @@ class BothStylesTest {
     @ParameterizedTest
     @ValueSource(strings = "shop-1")
     void buildWhatTheCibExportSays(String name) throws IOException, UnusableFileException {
+        RealTool.require("pcs");
         Design design = DesignsToExport.named(name);
         String exported = new CibExporter().export(design.withTopology(RunTime.without(design.topology())), ExportOptions.DEFAULT).text()
                 .replaceAll("QUORATE-SECRET\\(([^)]+)\\)", "of $1");

@@ -259,6 +259,7 @@ class ChangeScriptTest {
 
     @Test
     void whatIsUnmanagedAndDoesNotRunIsRemoved() throws IOException {
+        RealTool.require("pcs");
         Files.writeString(folder.resolve("cib.xml"), cib(wrapped("empty bundle"), ExportOptions.DEFAULT));
         Outcome prepared = new ScriptRun(folder,
                 "pcs -f cib.xml resource unmanage outer && crm_simulate -x cib.xml -q 1 -u node1 -S -O cib.xml").run(Map.of());

@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
@@ -54,6 +56,11 @@ class EmbeddedCibTest {
     private static List<String> plan(Outcome outcome) {
         return outcome.output().lines().filter(line -> !line.startsWith("The configuration is in") && !line.startsWith("Not installed"))
                 .toList();
+    }
+
+    @BeforeAll
+    static void requireTools() {
+        RealTool.require("pcs");
     }
 
     /// pcs adds `provides=unfencing` to a device of fence_scsi by itself.

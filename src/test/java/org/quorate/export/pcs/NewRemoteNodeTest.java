@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
@@ -34,6 +36,11 @@ class NewRemoteNodeTest {
     private ServerSocket listening;
     /// Reserves a port on which nothing listens.
     private Socket silent;
+
+    @BeforeAll
+    static void requireTools() {
+        RealTool.require("pcs");
+    }
 
     @BeforeEach
     void setUp() throws IOException {

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
@@ -40,6 +42,11 @@ class PcsRefusalsTest {
 
     private Path emptyCib() throws IOException {
         return Files.writeString(folder.resolve("empty.xml"), Comparison.withNodes(1));
+    }
+
+    @BeforeAll
+    static void requireTools() {
+        RealTool.require("pcs");
     }
 
     @Test

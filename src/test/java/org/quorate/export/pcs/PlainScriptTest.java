@@ -46,6 +46,7 @@ class PlainScriptTest {
     @ParameterizedTest
     @CsvSource({"true, pushed", "false, Not pushed: SBD is not running"})
     void aWatchdogTimeoutIsPushedOnlyWhereSbdRuns(boolean runs, String answer) {
+        RealTool.require("pcs");
         new ScriptRun(folder, export(Designs.cluster().nodes(3).property("stonith-watchdog-timeout", "10s").design()));
 
         String said = RealTool.require("bash").run(folder, "-c", """

@@ -111,6 +111,7 @@ class RunnerTest {
 
     @Test
     void neverProducesACibThatPacemakerCorrupts() throws IOException {
+        RealTool.require("cibadmin");
         RunnerFiles.copyPythonTo(folder);
         Files.writeString(folder.resolve("old.xml"), Comparison.withNodes(1));
         Files.writeString(folder.resolve("new.xml"), Comparison.withNodes(1).replace("<resources/>",
@@ -132,6 +133,7 @@ class RunnerTest {
 
     @Test
     void isFoundBesideTheScriptFromAnyFolder() throws IOException {
+        RealTool.require("pcs");
         scriptWithoutRunner();
         Files.writeString(folder.resolve(FILE), Runner.text());
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));

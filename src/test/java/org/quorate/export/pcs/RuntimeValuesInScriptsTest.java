@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,11 @@ class RuntimeValuesInScriptsTest {
                 Stream.concat(Stream.of("--offline", "live.xml"), Stream.of(options)).toArray(String[]::new));
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         return outcome.output();
+    }
+
+    @BeforeAll
+    static void requireTools() {
+        RealTool.require("pcs");
     }
 
     @ParameterizedTest
