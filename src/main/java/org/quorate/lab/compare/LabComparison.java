@@ -19,6 +19,7 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingReason;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -81,6 +82,7 @@ public final class LabComparison {
 
     public StepComparison compare(Outcome outcome, LabState observed) {
         List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
+                .filter(each -> !(each.fencing().reason() instanceof FencingReason.Behind))
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
                         each.fencing().devices(), each.at())).toList();
         List<StepComparison.FencingRow> fencing = Stream
@@ -127,7 +129,8 @@ public final class LabComparison {
                         .max(Long::compare));
         StepComparison.Place observed =
                 place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
-        return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));
+        boolean recoversAnyway = isBlocked && fates.size() == 1 && observed.downtime().isPresent();
+        return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed) && !recoversAnyway));
     }
 
     private static StepComparison.Place place(List<LabState.Instance> instances, List<Unavailable> unavailable, Optional<Long> downtime) {

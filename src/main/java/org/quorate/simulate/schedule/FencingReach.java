@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.BitSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// What can be fenced, and what stays where it is because its node cannot be. Where all devices of a lost node fail, the scheduler does not know: it plans
 /// its fencing again and again, and what needs no fencing goes on meanwhile.
@@ -61,7 +62,7 @@ final class FencingReach {
         return false;
     }
 
-    /// A remote node that fails together with cluster nodes is noticed only when those have been fenced and their resources started.
+    /// A remote node that fails together with cluster nodes or resources is noticed only when those have been recovered.
     private boolean isNoticedLate(int node) {
         Item item = work.problem.connections[node];
         if (item == null || !work.rsc(item).isActive()) {
@@ -70,7 +71,12 @@ final class FencingReach {
         if (isStranded(node) && !work.marks(work.rsc(item)).contains(Activity.Mark.NOWHERE)) {
             return false;
         }
-        return IntStream.range(0, work.nodes).anyMatch(other -> work.problem.connections[other] == null && work.standing.unclean[other]);
+        return IntStream.range(0, work.nodes).anyMatch(other -> work.problem.connections[other] == null && work.standing.unclean[other])
+                || Stream.of(work.rscs).anyMatch(rsc -> rsc.item.isPrimitive() && !rsc.item.connection && hasFailedElsewhere(rsc, node));
+    }
+
+    private boolean hasFailedElsewhere(Rsc rsc, int node) {
+        return rsc.isActive() && rsc.runningOn[0] != node && work.marks(rsc).contains(Activity.Mark.FAILED);
     }
 
     /// a remote node stays lost also when nothing is connected to it any more

@@ -27,6 +27,7 @@ import org.quorate.simulate.whatif.state.Warning;
 final class RemoteConsequences {
 
     static final String RACE = "whether resources start before Pacemaker reconnects to a fenced remote node";
+    static final String UNFENCED_REMOTE = "when the resources of an unfenced remote node are recovered";
     static final String RUNNING_ATTEMPT = "whether Pacemaker is reconnecting to a remote node that was lost earlier";
     static final String ENDLESS_ATTEMPTS = "whether the connection of a remote node that was lost earlier is disabled";
 
@@ -122,6 +123,12 @@ final class RemoteConsequences {
                     || outcome.after().stuck().contains(fate.instance())) {
                 continue;
             }
+            if (!facts.fencing().isEnabled()) {
+                if (starting.stream().anyMatch(each -> each.from().equals(Optional.of(fate.instance())))) {
+                    gaps.add(unfencedRemote());
+                }
+                continue;
+            }
             if (fate.from().isPresent() && affectsHolder(reconnection.onStart())) {
                 gaps.add(new Gap("how many cluster nodes try to reconnect to a lost remote node", "one",
                         "The start of a remote connection has on-fail=fence or standby: assuming that one cluster node tries. "
@@ -146,6 +153,13 @@ final class RemoteConsequences {
 
     private static boolean isProbed(Outcome outcome, Fate fate, String remote) {
         return StartProbes.includes(outcome.decision().problem(), fate.resource(), remote);
+    }
+
+    /// Source: observed with Pacemaker 2.1.5
+    private static Gap unfencedRemote() {
+        return new Gap(UNFENCED_REMOTE, "at once",
+                "Without fencing, Pacemaker cannot stop the resources of a lost remote node: assuming that they start elsewhere at once. "
+                        + "They can stay stopped until the scheduler runs again (cluster-recheck-interval). Enable fencing");
     }
 
     private static Gap race() {

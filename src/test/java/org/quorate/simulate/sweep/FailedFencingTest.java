@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Gap;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.simulate.sweep.SweepResult.Failure;
@@ -17,6 +18,7 @@ import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// Sweeps and goals count what Pacemaker does if fencing fails.
 class FailedFencingTest {
@@ -63,6 +65,27 @@ class FailedFencingTest {
 
     private static Set<String> twoWriters(Designs designs) {
         return TwoWriters.after(designs.facts(), Play.on(designs).then("fence-node1", "fence-node2", "split:node1/node2"));
+    }
+
+    @Test
+    void aRemoteNodeHoldsUpOtherStartsUnlessItIsNoticedLater() {
+        Designs designs = Designs.cluster().nodes(3).fenceEach().remote("edge").resource("web").confine("web", "node1")
+                .operation("web", "monitor", "10s");
+
+        assertThat(Play.changes(Play.on(designs).then("edge", "crash:web"))).contains("web node1>node1 RESTARTED");
+        Play earlier = Play.on(designs);
+        earlier.then("edge");
+        assertThat(Play.changes(earlier.then("crash:web"))).contains("web node1>- BLOCKED");
+    }
+
+    @Test
+    void withoutFencingTheRecoveryFromARemoteNodeIsInDoubt() {
+        Designs designs = strandedRemote().property("stonith-enabled", "false");
+        Outcome outcome = Play.on(designs).then("edge");
+
+        assertThat(outcome.warnings()).contains(new Warning.FencingDisabled(List.of("edge")));
+        assertThat(Play.engine(designs.design()).gaps(List.of(outcome))).map(Gap::option)
+                .contains("when the resources of an unfenced remote node are recovered");
     }
 
     @Test

@@ -82,20 +82,22 @@ public final class FencingStage {
         OptionalInt winner = acting.size() < 2 ? acting.stream().mapToInt(Integer::intValue).findFirst()
                 : OptionalInt.of(race.winner(acting, membership.partitions(), members, before, outage, warnings));
         boolean fences = facts.fencing().isEnabled();
-        if (winner.isPresent() && !fences) {
-            BitSet lost = members.numbers(before.up());
-            lost.andNot(members.numbers(failures.left()));
-            lost.andNot(membership.partitions().get(winner.getAsInt()));
-            if (!lost.isEmpty()) {
-                warnings.add(new Warning.FencingDisabled(members.names(lost)));
-            }
-        }
         Set<String> silent = upkeep.silent(before, outage, failures);
         List<Duty> duties = winner.isEmpty() && !resets.isEmpty() ? this.duties.resets(resets)
                 : fences ? this.duties.of(before, outage, membership.partitions(), winner, up, wereUp, failures.unstoppable().keySet()) : List.of();
         duties = duties.stream().filter(duty -> !silent.contains(duty.target().name())).toList();
         List<Node> unfenced = fences ? List.of() : this.duties.of(before, outage, membership.partitions(), winner, up, wereUp, Set.of()).stream()
                 .filter(Duty::isLost).map(Duty::target).filter(node -> !silent.contains(node.name())).toList();
+        if (winner.isPresent() && !fences) {
+            BitSet lost = members.numbers(before.up());
+            lost.andNot(members.numbers(failures.left()));
+            lost.andNot(membership.partitions().get(winner.getAsInt()));
+            List<String> names = new ArrayList<>(members.names(lost));
+            unfenced.stream().filter(node -> !node.isClusterNode()).map(Node::name).forEach(names::add);
+            if (!names.isEmpty()) {
+                warnings.add(new Warning.FencingDisabled(names));
+            }
+        }
         if (winner.isPresent()) {
             duties = order.inTurn(duties, before.stuck());
             selfReset.spared(duties).ifPresent(warnings::add);
