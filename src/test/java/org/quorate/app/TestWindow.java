@@ -121,6 +121,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             if (export.lookup("#export-part") instanceof CheckBox part && part.isSelected()) {
                 part.fire();
             }
+            Region findings = (Region) window.parts().area().panels().inspector().content().lookup("#inspector-findings");
+            if (findings.getChildrenUnmodifiable().getLast().isVisible()) {
+                ((ButtonBase) findings.lookup("#inspector-findings-line")).fire();
+            }
             dialogs.forget();
             // Setting a theme discards JavaFX's style caches, which makes the next test much slower.
             if (program.themes().theme() != Theme.LIGHT) {

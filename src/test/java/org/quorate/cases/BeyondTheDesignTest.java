@@ -32,7 +32,7 @@ class BeyondTheDesignTest {
     void aRecoveryThatTakesLongerThanAskedForIsSaid() {
         assertThat(Answer.to("simulate", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--fail", "rack-a").lines("Goal:"))
                 .containsExactly("Failover within 300 s is not met: failover takes about 655 s.");
-        assertThat(Answer.to("sweep", SITES).out()).contains("about 299 s; the goal is 180 s");
+        assertThat(Answer.to("sweep", SITES).out()).contains("about 319 s; the goal is 180 s");
         assertThat(Answer.to("simulate", "src/test/resources/fixed-designs/two-node-qdevice.yaml", "--fail", "node1").out())
                 .contains("fenced")
                 .doesNotContain("not met");

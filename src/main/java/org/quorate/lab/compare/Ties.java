@@ -63,7 +63,7 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
         StepComparison.Place predicted = row.predicted();
         StepComparison.Place observed = row.observed();
         if (predicted.nodes().size() != observed.nodes().size() || predicted.promoted().size() != observed.promoted().size()
-                || predicted.unavailable().size() != observed.unavailable().size()) {
+                || predicted.unavailable().size() != observed.unavailable().size() || predicted.isSameAs(observed)) {
             return false;
         }
         if (earlier.stream().anyMatch(old -> old.resource().equals(row.resource()) && old.agreement() == Agreement.TIE

@@ -115,6 +115,31 @@ class LabComparisonTest {
     }
 
     @Test
+    void aBlockedResourceThatRestartsDiffers() throws Exception {
+        List<Observation> restart = List.of(new Observation(0, Observation.Kind.CRASHED, "a", "first"),
+                new Observation(25_000, Observation.Kind.STARTED, "a", "first"));
+
+        assertThat(differencesWithoutDevice(List.of(), "fail:a")).doesNotContain("placement of first");
+        assertThat(differencesWithoutDevice(restart, "fail:a")).contains("placement of first");
+    }
+
+    @Test
+    void aQueuedFencingIsNeverAttempted() throws Exception {
+        assertThat(differencesWithoutDevice(List.of(), "fail:a", "fail:b")).doesNotContain("fencing of a", "fencing of b");
+    }
+
+    /// Node a cannot be fenced, and keeps its resources.
+    private static List<String> differencesWithoutDevice(List<Observation> journal, String... events) throws Exception {
+        String design = DESIGN.replace("a,b,c,d", "b,c,d,e").replace("{node: d}", "{node: d}, {node: e}").replaceAll(" *fencingLevels.*", "");
+        Facts facts = Facts.of(DesignText.parse("design", design).design().topology());
+        LabState start = state(facts, List.of("a", "b", "c", "d", "e"), true, 0, "a", "a");
+        LabState after = new LabState(0, true, start.outage(), start.partitions(), start.nodes(), start.instances(),
+                List.of(new LabState.Fenced("a", false, Optional.empty(), List.of(), 9_000)), journal, List.of());
+        return new LabComparison(facts, start, Optional.empty())
+                .next(WhatIf.of(facts).words().instants(List.of(List.of(events))).getFirst(), after).differences();
+    }
+
+    @Test
     void aStopWithoutQuorumCountsFromTheSplit() {
         LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(),
                 List.of(), List.of(), List.of(),

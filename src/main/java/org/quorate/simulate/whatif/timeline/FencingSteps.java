@@ -61,7 +61,8 @@ public final class FencingSteps {
             }
             long stop = duty.cause() == FencingPlan.Cause.STORAGE ? new SharedLocks(facts).stopTimeout(plan.failures().condition(), duty.target().name()) : 0;
             When turn = queue.turn(duty.outlook().devices()).plus(stop, stop);
-            List<TimelineStep> own = fence(duty, turn, delay(duty, plan), busy, stop > 0 ? "; after the stop timeout of %s".formatted(Durations.seconds(stop))
+            List<TimelineStep> own = fence(duty, turn, delay(duty, plan), busy,
+                    stop > 0 ? "; after the stop timeout of %s".formatted(Durations.seconds(stop))
                     : queue.isHeldUp(turn) ? "; " + queue.reason(duty.outlook().devices()) : turns);
             steps.addAll(own);
             queue.take(duty.outlook().devices(), new When(own.getLast().typical(), own.getLast().bound()));
@@ -114,7 +115,8 @@ public final class FencingSteps {
             List<FencingTimes.Failure> failures = times.failures(tried, node);
             long wait = busy.delay(start, tried, failures);
             String waited = wait > 0 ? "; first %s for the failing start of the device".formatted(Durations.seconds(wait)) : "";
-            When end = start.plus(wait + failures.stream().mapToLong(FencingTimes.Failure::typical).sum(), failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
+            When end = start.plus(wait + failures.stream().mapToLong(FencingTimes.Failure::typical).sum(),
+                    failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
             steps.add(step(duty, Ending.IN_VAIN, start, end, () -> new Words("%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
                     "Fencing of %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),
                     failures.stream().map(FencingTimes.Failure::origin).distinct().collect(Collectors.joining("; ")) + waited + queue)));
