@@ -130,7 +130,8 @@ class LabComparisonTest {
 
     /// Node a cannot be fenced, and keeps its resources.
     private static List<String> differencesWithoutDevice(List<Observation> journal, String... events) throws Exception {
-        String design = DESIGN.replace("a,b,c,d", "b,c,d,e").replace("{node: d}", "{node: d}, {node: e}").replaceAll(" *fencingLevels.*", "");
+        String design = DESIGN.replace("a,b,c,d", "b,c,d,e").replace("{node: d}", "{node: d}, {node: e}").replaceAll(" *fencingLevels.*",
+                "");
         Facts facts = Facts.of(DesignText.parse("design", design).design().topology());
         LabState start = state(facts, List.of("a", "b", "c", "d", "e"), true, 0, "a", "a");
         LabState after = new LabState(0, true, start.outage(), start.partitions(), start.nodes(), start.instances(),
