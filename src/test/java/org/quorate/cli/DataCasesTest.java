@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,12 +39,7 @@ class DataCasesTest {
 
     /// @param edits pairs of an old and a new text
     private static String text(String name, String... edits) throws IOException {
-        String text = Files.readString(Path.of("src/test/resources/cases/data", name + ".yaml"));
-        for (int i = 0; i < edits.length; i += 2) {
-            assertThat(text).contains(edits[i]);
-            text = text.replace(edits[i], edits[i + 1]);
-        }
-        return text;
+        return RecoveryConditionsTest.text("data/" + name, edits);
     }
 
     /// Returns `object fact` for each open condition, and the verdict of each cell that has none.

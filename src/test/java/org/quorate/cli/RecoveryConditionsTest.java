@@ -21,7 +21,7 @@ class RecoveryConditionsTest {
             """;
 
     /// @param edits pairs of an old and a new text
-    private static String text(String name, String... edits) throws IOException {
+    static String text(String name, String... edits) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/cases", name + ".yaml"));
         for (int i = 0; i < edits.length; i += 2) {
             assertThat(text).contains(edits[i]);
