@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.MeasuredCapacity;
 import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -26,7 +27,7 @@ final class Cap03HostsDeclareWhatIsAsked implements Rule {
             return Stream.empty();
         }
         PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
-        MeasuredCapacity measured = new MeasuredCapacity(facts, trials);
+        MeasuredCapacity measured = new MeasuredCapacity(facts, trials::startNodes);
         return facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, trials, measured, node));
     }
 
@@ -46,9 +47,12 @@ final class Cap03HostsDeclareWhatIsAsked implements Rule {
     private static Problem problem(MeasuredCapacity measured, Node node, String attribute, Primitive resource) {
         Problem problem = Problem.of("%s requires %s, but %s declares no such capacity.".formatted(resource.name(), attribute, node.name()),
                 node.element(), resource.id()).at(attribute);
-        return measured.provides(node, attribute, resource)
-                ? problem.because("NodeUtilization sets this capacity only in the running cluster. Predictions count it as 0.")
-                        .withCase("measured").as(Severity.INFO)
-                : problem.because("An undeclared capacity counts as 0, so the resource cannot run on that node.");
+        return switch (measured.reading(node, attribute, resource)) {
+            case MEASURED -> problem.because("NodeUtilization sets this capacity only in the running cluster. Predictions count it as 0.")
+                    .withCase("measured").as(Severity.INFO);
+            case UNKNOWN -> problem.withCase("unknown-hypervisor")
+                    .because("NodeUtilization measures this capacity only on Xen. Without Xen, the resource cannot run on that node.");
+            case NOT_WRITTEN, ZERO -> problem.because("An undeclared capacity counts as 0, so the resource cannot run on that node.");
+        };
     }
 }

@@ -1,11 +1,14 @@
 package org.quorate.rules.capacity;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.capacity.MeasuredCapacity;
+import org.quorate.analysis.capacity.MeasuredCapacity.Reading;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -36,37 +39,50 @@ final class Cap06VirtualDomainUtilization implements Rule {
     public Stream<Problem> check(Facts facts) {
         List<Primitive> writing = facts.capacity().isHeeded() ? AutomaticUtilization.writers(facts) : List.of();
         PlacementTrials trials = PlacementTrials.ignoringCapacity(facts);
-        MeasuredCapacity measured = new MeasuredCapacity(facts, trials);
-        return facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, trials, measured, node, writing));
+        MeasuredCapacity measured = new MeasuredCapacity(facts, trials::startNodes);
+        return facts.nodes().clusterNodes().stream().flatMap(node -> lacking(facts, trials, measured, node, writing).stream());
     }
 
-    private static Stream<Problem> lacking(Facts facts, PlacementTrials trials, MeasuredCapacity measured, Node node,
+    /// Reports the most certain cause.
+    private static Optional<Problem> lacking(Facts facts, PlacementTrials trials, MeasuredCapacity measured, Node node,
             List<Primitive> writing) {
-        List<Primitive> shutOut =
-                writing.stream().filter(vm -> !missing(facts, measured, node, vm).isEmpty() && trials.mayRunOn(vm, node)).toList();
-        if (shutOut.isEmpty()) {
-            return Stream.empty();
+        for (Reading cause : List.of(Reading.NOT_WRITTEN, Reading.ZERO, Reading.UNKNOWN)) {
+            List<Primitive> shutOut = writing.stream()
+                    .filter(vm -> !missing(facts, measured, node, vm, cause).isEmpty() && trials.mayRunOn(vm, node)).toList();
+            if (!shutOut.isEmpty()) {
+                return Optional.of(problem(node, cause, missing(facts, measured, node, shutOut.getFirst(), cause), shutOut, writing));
+            }
         }
-        Primitive first = shutOut.getFirst();
-        List<String> missing = missing(facts, measured, node, first);
+        return Optional.empty();
+    }
+
+    private static Problem problem(Node node, Reading cause, List<String> missing, List<Primitive> shutOut, List<Primitive> writing) {
         String written = "VirtualDomain sets the utilization %s on %s".formatted(String.join(", ", missing),
                 Names.first(shutOut.stream().map(Element::name).toList(), 3));
         List<ElementId> subjects = Stream.concat(Stream.of(node.element()), shutOut.stream().map(Primitive::id)).toList();
-        if (missing.stream().allMatch(name -> measured.isZero(node, name, first))) {
-            return Stream.of(Problem.of("%s, but NodeUtilization sets that capacity of %s to 0.".formatted(written, node.name()), subjects)
-                    .withCase("measured")
-                    .because("NodeUtilization measures this capacity only on Xen, so the node can no longer run these virtual machines.")
-                    .fix(AutomaticUtilization.disabling(writing, missing).orElseThrow()));
+        if (cause == Reading.NOT_WRITTEN) {
+            return Problem.of("%s, but %s declares no such capacity.".formatted(written, node.name()), subjects)
+                    .because("An undeclared capacity counts as 0, so the node can no longer run these virtual machines.")
+                    .fix(AutomaticUtilization.disabling(writing).orElseThrow());
         }
-        return Stream.of(Problem.of("%s, but %s declares no such capacity.".formatted(written, node.name()), subjects)
-                .because("An undeclared capacity counts as 0, so the node can no longer run these virtual machines.")
-                .fix(AutomaticUtilization.disabling(writing).orElseThrow()));
+        String zero = "%s, but NodeUtilization sets that capacity of %s to 0".formatted(written, node.name());
+        Problem problem = cause == Reading.ZERO
+                ? Problem.of(zero + ".", subjects).withCase("measured").because(
+                        "NodeUtilization measures this capacity only on Xen, so the node can no longer run these virtual machines.")
+                : Problem.of(zero + " unless the node runs Xen.", subjects).withCase("unknown-hypervisor")
+                        .because("The hypervisor is not specified. Without Xen, the node can no longer run these virtual machines.");
+        return problem.fix(AutomaticUtilization.disabling(writing, missing).orElseThrow());
     }
 
-    private static List<String> missing(Facts facts, MeasuredCapacity measured, Node node, Primitive vm) {
-        Set<String> declared = Capacity.amounts(facts.nodes().utilization(node.name())).keySet();
-        return AutomaticUtilization.writtenBy(vm).stream()
-                .filter(name -> measured.isZero(node, name, vm) || !(declared.contains(name) || measured.provides(node, name, vm)))
-                .toList();
+    private static List<String> missing(Facts facts, MeasuredCapacity measured, Node node, Primitive vm, Reading cause) {
+        Map<String, Integer> declared = Capacity.amounts(facts.nodes().utilization(node.name()));
+        return AutomaticUtilization.writtenBy(vm).stream().filter(name -> measured.reading(node, name, vm) == cause)
+                .filter(name -> switch (cause) {
+                    case NOT_WRITTEN -> !declared.containsKey(name);
+                    case ZERO -> true;
+                    // A value above 0 may be the agent's own measurement on Xen.
+                    case UNKNOWN -> declared.getOrDefault(name, 0) == 0;
+                    case MEASURED -> false;
+                }).toList();
     }
 }

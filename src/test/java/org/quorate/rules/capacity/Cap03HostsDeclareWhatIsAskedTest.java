@@ -41,4 +41,11 @@ class Cap03HostsDeclareWhatIsAskedTest {
                 .resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure"))
                 .finds(on("node2", "vm1").ofCase("measured").at("cpu").as(Severity.INFO));
     }
+
+    @Test
+    void anUnknownHypervisorMakesTheConsequenceConditional() {
+        RuleVerdict.of(rule, heeded().capacity("node1", "hv_memory", "4096").opaque("vm1").demand("vm1", "hv_memory", "2048")
+                .resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure"))
+                .finds(on("node2", "vm1").ofCase("unknown-hypervisor").at("hv_memory"));
+    }
 }

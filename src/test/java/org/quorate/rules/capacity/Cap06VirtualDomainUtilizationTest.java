@@ -53,4 +53,16 @@ class Cap06VirtualDomainUtilizationTest {
     private static Designs measured(Designs designs) {
         return designs.opaque("vm1").resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure");
     }
+
+    @Test
+    void anUnknownHypervisorMakesTheFindingConditional() {
+        RuleVerdict.of(rule, measured(host())).finds(on("node1", "vm1").ofCase("unknown-hypervisor").stating("hv_memory", "Xen"))
+                .everyFixRemoves();
+    }
+
+    @Test
+    void aCertainCauseOmitsTheCapacityThatMayBeMeasured() {
+        RuleVerdict.of(rule, measured(host()).param("measure", "utilization_cpu", "false"))
+                .finds(on("node1", "vm1").stating("cpu").omitting("hv_memory"));
+    }
 }
