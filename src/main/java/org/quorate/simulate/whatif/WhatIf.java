@@ -307,7 +307,7 @@ public final class WhatIf implements Baseline {
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(), StartupFencing.gap(facts).stream(),
                 PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
-                PredictionCaveats.in(facts, outcomes))
+                PredictionCaveats.in(facts, outcomes), CapacityCaveats.gaps(facts, running().placement()))
                 .flatMap(gaps -> gaps).toList();
     }
 

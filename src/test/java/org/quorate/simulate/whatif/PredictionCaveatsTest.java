@@ -54,4 +54,26 @@ class PredictionCaveatsTest {
         assertThat(assumed(design, "front")).hasSize(1);
         assertThat(assumed(design, "host1")).isEmpty();
     }
+
+    @Test
+    void nodeUtilizationMayLeaveNoHypervisorMemory() {
+        assertThat(assumed(measured(), "standby:node1")).contains("the hypervisor of node1 and node2");
+        assertThat(assumed(measured().param("vm1", "hypervisor", "qemu:///system"), "standby:node1"))
+                .contains("whether NodeUtilization has set hv_memory of node1 and node2 to 0");
+    }
+
+    @Test
+    void hypervisorMemoryThatIsMeasuredOrUnusedNeedsNoAssumption() {
+        List<String> usual = assumed(measured().property("placement-strategy", "default"), "standby:node1");
+
+        assertThat(usual).doesNotContain("the hypervisor of node1 and node2");
+        assertThat(assumed(measured().param("vm1", "hypervisor", "xen:///system"), "standby:node1")).isEqualTo(usual);
+        assertThat(assumed(measured().param("vm1", "autoset_utilization_hv_memory", "false"), "standby:node1")).isEqualTo(usual);
+        assertThat(assumed(measured().param("measure", "utilization_hv_memory", "false"), "standby:node1")).isEqualTo(usual);
+    }
+
+    private static Designs measured() {
+        return Designs.cluster().nodes(2).fenceEach().property("placement-strategy", "balanced").opaque("vm1")
+                .resource("measure", "ocf:heartbeat:NodeUtilization").clone("measure-all", "measure");
+    }
 }
