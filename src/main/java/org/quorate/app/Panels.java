@@ -62,8 +62,8 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new GuardedFix(work.session(), new Newest(work.tasks()), work.checker(), requests.remedy(), requests.preview());
         return new Panels(new PalettePanel(target, () -> work.actions().run(Command.INSERT_WORKLOAD)),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
-                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix, requests.go(),
-                        work.actions(), requests.highlight(), work.goals()),
+                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix::ofFinding,
+                        guardedFix::ofAdvice, requests.go(), work.actions(), requests.highlight(), work.goals()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), work.goals(), work.store(), Formats.all(work.store()),
                         work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),

@@ -1,6 +1,7 @@
 package org.quorate.app.panel.inspector;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -26,7 +27,7 @@ final class FindingsBar extends VBox {
 
     private static final int CARDS = 3;
 
-    private final Consumer<Fix> fix;
+    private final BiConsumer<Finding, Fix> fix;
     private final Consumer<Finding> explain;
     private final Label message = new Label();
     private final Label count = Labels.of("", "muted");
@@ -35,7 +36,7 @@ final class FindingsBar extends VBox {
     private List<Finding> findings = List.of();
     private boolean isOpen;
 
-    FindingsBar(Consumer<Fix> fix, Consumer<Finding> explain) {
+    FindingsBar(BiConsumer<Finding, Fix> fix, Consumer<Finding> explain) {
         this.fix = fix;
         this.explain = explain;
         setId("inspector-findings");
@@ -72,7 +73,7 @@ final class FindingsBar extends VBox {
         details.setVisible(isOpen);
         details.setManaged(isOpen);
         cards.getChildren().setAll(present.stream().limit(isOpen ? CARDS : 0)
-                .map(finding -> new FindingCard(finding, fix, () -> explain.accept(finding))).toList());
+                .map(finding -> new FindingCard(finding, chosen -> fix.accept(finding, chosen), () -> explain.accept(finding))).toList());
         if (isOpen && present.size() > CARDS) {
             Hyperlink more = new Hyperlink((present.size() - CARDS) + " more");
             more.setOnAction(_ -> explain.accept(present.get(CARDS)));

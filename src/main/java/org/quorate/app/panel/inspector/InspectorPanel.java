@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,10 +121,11 @@ public final class InspectorPanel implements Panel {
     /// @param tasks where agents of this machine are read
     /// @param why   leads to the reason of a finding
     /// @param remedy applies a remedy if it is safe
+    /// @param advice the same for a fix that belongs to no finding
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight,
-                          GoalTask goals) {
+                          BiConsumer<Finding, Fix> remedy, Consumer<Fix> advice, Consumer<ElementId> go, Actions actions,
+                          Consumer<List<PathTrace>> highlight, GoalTask goals) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -134,7 +136,7 @@ public final class InspectorPanel implements Panel {
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts,
                 Set.of());
-        resources = new ResourceControls(new ResourceContext(session, selection, context, remedy));
+        resources = new ResourceControls(new ResourceContext(session, selection, context, advice));
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
         nodeSections = new NodeSections(session, tasks, actions, go);

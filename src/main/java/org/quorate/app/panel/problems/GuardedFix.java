@@ -22,15 +22,27 @@ import org.quorate.simulate.safety.Price;
 /// @param apply   commits a safe fix
 /// @param preview shows an edit with some remarks, and commits it if the user agrees
 public record GuardedFix(DesignSession session, Newest work, Function<Design, Checker> checkers, Consumer<Fix> apply,
-        BiConsumer<Edit, List<String>> preview) implements Consumer<Fix> {
+        BiConsumer<Edit, List<String>> preview) {
 
-    @Override
-    public void accept(Fix fix) {
+    private interface Guard {
+        ChangeGuard of(CheckedDesign before, CheckedDesign after);
+    }
+
+    public void ofFinding(Finding finding, Fix fix) {
+        run(fix, (before, after) -> ChangeGuard.ofFix(finding, before, after));
+    }
+
+    /// The inspector's advice belongs to no finding, and may be meant to alter where resources can run.
+    public void ofAdvice(Fix fix) {
+        run(fix, ChangeGuard::ofChange);
+    }
+
+    private void run(Fix fix, Guard guard) {
         Meaning meaning = session.meaning();
-        work.run(() -> prices(meaning, fix), prices -> {
+        work.run(() -> prices(meaning, fix, guard), prices -> {
             if (!meaning.equals(session.meaning())) {
                 // The design was edited meanwhile.
-                accept(fix);
+                run(fix, guard);
             } else if (prices.isEmpty()) {
                 apply.accept(fix);
             } else {
@@ -39,15 +51,8 @@ public record GuardedFix(DesignSession session, Newest work, Function<Design, Ch
         });
     }
 
-    private List<Price> prices(Meaning meaning, Fix fix) {
+    private List<Price> prices(Meaning meaning, Fix fix, Guard guard) {
         DesignCheck before = DesignCheck.of(checkers.apply(meaning.design()), meaning.design(), meaning.facts());
-        CheckedDesign after = before.after(fix.edit().apply(meaning.design()));
-        return before.findings().stream().filter(finding -> offers(finding, fix)).findFirst()
-                .map(finding -> ChangeGuard.ofFix(finding, before, after)).orElseGet(() -> ChangeGuard.ofChange(before, after)).prices();
-    }
-
-    /// The fix comes from an earlier check, and edits are never equal.
-    private static boolean offers(Finding finding, Fix fix) {
-        return finding.fixes().stream().anyMatch(each -> each.label().equals(fix.label()));
+        return guard.of(before, before.after(fix.edit().apply(meaning.design()))).prices();
     }
 }
