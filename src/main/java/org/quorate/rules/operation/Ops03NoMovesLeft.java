@@ -41,23 +41,24 @@ final class Ops03NoMovesLeft implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        PlacementTrials trials = PlacementTrials.of(facts);
         return facts.topology().all(LocationConstraint.class)
                 .filter(each -> each.name().startsWith("cli-ban-") || each.name().startsWith("cli-prefer-"))
-                .map(each -> problem(facts, each).fix(Remedy.remove(each)));
+                .map(each -> problem(facts, trials, each).fix(Remedy.remove(each)));
     }
 
-    private static Problem problem(Facts facts, LocationConstraint left) {
+    private static Problem problem(Facts facts, PlacementTrials trials, LocationConstraint left) {
         Facts without = Facts.of(facts.topology().withElements(facts.topology().elements().without(List.of(left.id()))));
         Problem problem = stranded(facts, without, left).orElseGet(() -> problem(left));
-        return effect(left).filter(_ -> !isOverruled(facts, left)).map(text -> problem.because(text + loosened(facts, without)))
+        return effect(left).filter(_ -> !isOverruled(facts, trials, left)).map(text -> problem.because(text + loosened(facts, without)))
                 .orElse(problem);
     }
 
     /// Whether a move names a node on which its resource cannot run.
-    private static boolean isOverruled(Facts facts, LocationConstraint left) {
+    private static boolean isOverruled(Facts facts, PlacementTrials trials, LocationConstraint left) {
         return left.place() instanceof LocationConstraint.OnNode(String name, Score score) && score.orZero() >= 0
                 && left.resources().stream().flatMap(each -> facts.resources().find(each).stream()).anyMatch(
-                        moved -> facts.nodes().find(name).filter(node -> PlacementTrials.of(facts).mayRunOn(moved, node)).isEmpty());
+                        moved -> facts.nodes().find(name).filter(node -> trials.mayRunOn(moved, node)).isEmpty());
     }
 
     /// A ban that leaves one node, of several, ends all failover. So does one that leaves others only in standby or maintenance.

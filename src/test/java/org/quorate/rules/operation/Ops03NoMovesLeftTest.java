@@ -1,5 +1,6 @@
 package org.quorate.rules.operation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.simulate.work.CountedWork;
 
 class Ops03NoMovesLeftTest {
 
@@ -50,5 +52,21 @@ class Ops03NoMovesLeftTest {
                 .as(Severity.ERROR).everyFixRemoves();
         RuleVerdict.of(rule, banned.attribute("node1", "standby", "on"))
                 .finds(on("loc-A-node1").stating("cli-ban-A-on-node1"));
+    }
+
+    @Test
+    void allMovesShareOneLimitOnTrials() {
+        assertThat(schedulerRunsForOverruledMoves(110)).isPositive().isEqualTo(schedulerRunsForOverruledMoves(100));
+    }
+
+    private long schedulerRunsForOverruledMoves(int count) {
+        Designs designs = Designs.cluster().nodes(2).resource("A").resource("vote").clone("votes", "vote")
+                .location("votes", "node1", "-INFINITY").colocation("A", "votes", "-INFINITY").location("A", "node2", "INFINITY");
+        LocationConstraint move = designs.design().topology().named(LocationConstraint.class, "loc-A-node2").orElseThrow();
+        for (int i = 0; i < count; i++) {
+            String name = "cli-prefer-A" + i;
+            designs.with(Components.with(Components.with(move, "name", name), "id", Designs.id(name)));
+        }
+        return CountedWork.of(() -> assertThat(rule.check(designs.facts()).toList()).hasSize(count)).schedulerRuns();
     }
 }
