@@ -38,7 +38,7 @@ final class Runs {
     private Runs(Facts facts, Snapshot snapshot) {
         this.facts = facts;
         this.snapshot = snapshot;
-        reasons = facts.keep(FateReasons.class, snapshot.outcome().decision().placedIn(), () -> FateReasons.of(facts, snapshot.outcome()));
+        reasons = facts.keep(FateReasons.class, snapshot.outcome(), () -> FateReasons.of(facts, snapshot.outcome()));
         atFirst = snapshot.past().stream().limit(1).flatMap(outcome -> outcome.fates().stream()).collect(Collectors.groupingBy(Fate::resource));
     }
 

@@ -25,6 +25,7 @@ import org.quorate.drawing.state.StandingsReading;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
@@ -319,5 +320,15 @@ class ConsequencesTest {
         assertThat(verdict(rows, "flow is cut").lines()).singleElement().asString().contains("sw-public");
         assertThat(all(rows, Row.Instance.class)).map(Row.Instance::sign).containsOnly(Sign.DEAD);
         assertThat(all(rows, Row.Fold.class)).isEmpty();
+    }
+
+    @Test
+    void outcomesWithOneDecisionHaveTheirOwnReasons() throws UnclearEventException {
+        Facts facts = Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node1", "137").facts();
+        Outcome failback = play(facts, "standby:node1", "unstandby:node1").getLast();
+        Runs.of(facts, Snapshot.of(facts, List.of(Components.with(failback, "fates", List.of())), END), false);
+
+        assertThat(all(Runs.of(facts, Snapshot.of(facts, List.of(failback), END), false), Instance.class)).singleElement()
+                .satisfies(row -> assertThat(row.why()).contains("137"));
     }
 }
