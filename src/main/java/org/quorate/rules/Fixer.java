@@ -48,10 +48,12 @@ public final class Fixer {
         // Failures and goals take longest, so they are simulated after each fix only if several fixes together make one worse.
         Run quick = new Run(start, only, best, Optional.of((_, before, after) -> ChangeGuard.ofFixWithoutFailures(before, after)));
         Fixed fixed = quick.finish();
-        if (keepsGoals(start, fixed) && !quick.keepsPlacement()) {
+        boolean keepsGoals = keepsGoals(start, fixed);
+        if (keepsGoals && !quick.keepsPlacement()) {
             fixed = new Run(start, only, best, Optional.of(ChangeGuard::ofFixWithoutGoals)).finish();
+            keepsGoals = keepsGoals(start, fixed);
         }
-        return keepsGoals(start, fixed) ? fixed : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
+        return keepsGoals ? fixed : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
     }
 
     private static boolean keepsGoals(CheckedDesign start, Fixed fixed) {

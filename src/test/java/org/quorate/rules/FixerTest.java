@@ -2,6 +2,8 @@ package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price.Kind;
 
 /// What is applied unasked, and what is not.
@@ -92,5 +95,21 @@ class FixerTest {
         Fixer.Fixed unasked = Fixes.apply(design, only);
         assertThat(unasked.design()).isEqualTo(design);
         assertThat(unasked.open()).extracting(Finding::rule).containsExactly("FEN-09");
+    }
+
+    @Test
+    void theGoalsOfOneResultAreComparedOnce() throws UnusableFileException {
+        CheckedDesign checked = DesignCheck.of(new Checker(Rules.standard()), imported("""
+                <nodes><node id="1" uname="alder"/></nodes>
+                <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>"""));
+        List<String> calls = new ArrayList<>();
+        CheckedDesign start = (CheckedDesign) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {CheckedDesign.class},
+                (_, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(checked, arguments);
+                });
+
+        assertThat(fixer.fix(start, List.of("RES-24")).applied()).hasSize(1);
+        assertThat(calls).containsOnlyOnce("goals");
     }
 }
