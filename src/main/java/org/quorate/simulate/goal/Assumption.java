@@ -56,6 +56,12 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
                 pattern.formatted(object.name()), Optional.empty(), Optional.empty(), Optional.of(pattern));
     }
 
+    /// Creates a condition on the replication of a resource or storage.
+    public static Assumption onReplication(Element object, FailureKind kind, String clause) {
+        return new Assumption(MissingFact.REPLICATION, Optional.of(Part.of(object.id())), object.name(), List.of(kind), List.of(), clause,
+                Optional.empty());
+    }
+
     /// Returns the different clauses of some conditions. Those of one pattern become one.
     public static List<String> clauses(List<Assumption> conditions) {
         List<String> clauses = new ArrayList<>();

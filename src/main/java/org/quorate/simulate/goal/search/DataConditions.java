@@ -1,18 +1,14 @@
 package org.quorate.simulate.goal.search;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.analysis.ReplicaSet;
-import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.sweep.DataRisks;
 import org.quorate.text.Ranges;
@@ -35,7 +31,7 @@ record DataConditions(SearchContext context, FailureKind kind) {
         List<ReplicaSet> unverified = ReplicaSet.of(facts()).stream()
                 .filter(set -> set.nodes().stream().anyMatch(node -> DataRisks.isUnverified(set, node))).toList();
         List<ReplicaSet> needed = unverified.stream().filter(set -> needs(service, set.resource())).toList();
-        return (needed.isEmpty() ? unverified : needed).stream().map(set -> condition(set.resource(), clause(set)));
+        return (needed.isEmpty() ? unverified : needed).stream().map(set -> Assumption.onReplication(set.resource(), kind, clause(set)));
     }
 
     private static String clause(ReplicaSet set) {
@@ -49,11 +45,6 @@ record DataConditions(SearchContext context, FailureKind kind) {
 
     private boolean needs(GoalService service, Primitive source) {
         return DataRisks.needs(facts(), context.whatIf().running(), service.resource(), source);
-    }
-
-    Assumption condition(Element object, String clause) {
-        return new Assumption(MissingFact.REPLICATION, Optional.of(Part.of(object.id())), object.name(), List.of(kind), List.of(), clause,
-                Optional.empty());
     }
 
     private Facts facts() {

@@ -55,7 +55,7 @@ record MirrorConditions(SearchContext context, FailureKind kind) {
     }
 
     private Assumption condition(Mirrors.Use use, String clause) {
-        return new DataConditions(context, kind).condition(use.copies().getFirst(), clause);
+        return Assumption.onReplication(use.copies().getFirst(), kind, clause);
     }
 
     private Stream<Exposure> exposures(GoalService service) {
