@@ -1,6 +1,7 @@
 package org.quorate.text;
 
 import java.util.List;
+import java.util.Map;
 
 /// Several names in a sentence.
 public final class Names {
@@ -23,5 +24,10 @@ public final class Names {
     public static String first(List<String> names, int most) {
         return names.size() <= most ? String.join(", ", names)
                 : "%s and %d more".formatted(String.join(", ", names.subList(0, most)), names.size() - most);
+    }
+
+    /// `a=1, b=2 and c=3`
+    public static String withValues(Map<String, ?> values) {
+        return listed(values.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList());
     }
 }

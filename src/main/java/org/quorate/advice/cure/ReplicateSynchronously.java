@@ -50,8 +50,8 @@ final class ReplicateSynchronously implements Cure {
         if (parameters.isEmpty()) {
             return Optional.empty();
         }
-        List<String> settings = parameters.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
-        String label = "Replicate %s synchronously: set %s on %s".formatted(clone.name(), Names.listed(settings), set.resource().name());
+        String label = "Replicate %s synchronously: set %s on %s".formatted(clone.name(), Names.withValues(parameters),
+                set.resource().name());
         List<Replica> replicas = clone.replicas().isEmpty() ? set.nodes().stream().map(Replica::on).toList() : clone.replicas();
         Edit ofClone = Edit.put(label, synchronous(clone, replicas));
         return Optional.of(Candidate.of(label, Optional.of(clone.id()), Candidate.Effort.CONFIGURATION,

@@ -40,9 +40,9 @@ final class Res68ReplicasAreConsistent implements Rule {
         Primitive resource = set.resource();
         Resource clone = facts.resources().outermost(resource);
         boolean isSynchronous = set.usualMode() == Mode.SYNCHRONOUS;
-        List<String> settings = set.modeParameters().entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
         String message = "%s specifies %s replication to %s, but %s has %s. %s".formatted(clone.name(),
-                isSynchronous ? "asynchronous" : "synchronous", Ranges.sorted(set.overruled()), resource.name(), Names.listed(settings),
+                isSynchronous ? "asynchronous" : "synchronous", Ranges.sorted(set.overruled()), resource.name(),
+                Names.withValues(set.modeParameters()),
                 isSynchronous ? "Commits wait for a standby." : "A failover can lose committed data.");
         return Problem.of(message, resource.id(), clone.id()).at(set.modeParameters().keySet().iterator().next()).withCase("parameter");
     }

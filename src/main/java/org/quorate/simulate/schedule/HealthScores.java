@@ -65,8 +65,7 @@ public final class HealthScores {
 
     /// Returns a sentence such as `alder is marked as unhealthy: #health-cpu=red.`
     public static String sentence(String node, Map<String, String> causes) {
-        return "%s is marked as unhealthy: %s.".formatted(node,
-                Names.listed(causes.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList()));
+        return "%s is marked as unhealthy: %s.".formatted(node, Names.withValues(causes));
     }
 
     private int score(String value) {
