@@ -273,9 +273,14 @@ public final class FenceAvailability {
             failed.add(new Attempt(each.step().level(), each.step().devices(), trouble.get()));
         }
         if (failed.isEmpty()) {
-            failed.add(Attempt.none(FenceFailure.of(Kind.NOT_COVERED, node.name())));
+            failed.add(Attempt.none(whyUncovered(node)));
         }
         return new Outlook(false, Optional.empty(), List.of(), Optional.empty(), failed);
+    }
+
+    private FenceFailure whyUncovered(Node node) {
+        return fencing.disabledFor(node.name()).findFirst().flatMap(device -> FenceFailure.of(FencePaths.disabled(device)))
+                .orElseGet(() -> FenceFailure.of(Kind.NOT_COVERED, node.name()));
     }
 
     /// fencing oneself is the last choice

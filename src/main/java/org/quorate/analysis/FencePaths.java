@@ -166,9 +166,13 @@ public final class FencePaths {
                 .orElse(Verdict.WORKS);
     }
 
+    static Verdict disabled(FenceDevice device) {
+        return Verdict.of(Cause.DEVICE_DISABLED, device.name() + " is disabled");
+    }
+
     private Verdict configuration(FenceDevice device, Node node) {
         if (!device.enabled()) {
-            return Verdict.of(Cause.DEVICE_DISABLED, device.name() + " is disabled");
+            return disabled(device);
         }
         Optional<String> ignored = fencing.ignored(device);
         if (ignored.isPresent()) {

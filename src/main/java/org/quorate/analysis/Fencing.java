@@ -229,6 +229,11 @@ public final class Fencing {
         return byTarget.reaching(node).filter(FenceDevice::enabled);
     }
 
+    /// The disabled devices that name a node as their target.
+    Stream<FenceDevice> disabledFor(String node) {
+        return byTarget.reaching(node).filter(device -> !device.enabled() && device.reach(node) == FenceDevice.Reach.YES);
+    }
+
     /// The nodes that a device can or may fence once it is enabled, in the order of [Nodes#all()].
     public List<Node> reachedBy(FenceDevice device) {
         return Collections.unmodifiableList(reachedByDevice.get().getOrDefault(device.primitive().id(), List.of()));

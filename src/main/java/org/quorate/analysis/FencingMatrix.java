@@ -129,7 +129,7 @@ public record FencingMatrix(List<Row> rows) {
         @Override
         public Verdict verdict() {
             return enabled ? Verdict.any(deciding(),
-                    known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no fence device targets " + node.name())
+                    known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no enabled fence device targets " + node.name())
                             : Verdict.of(Verdict.Cause.DEVICES_UNKNOWN, "the fence devices of the cluster"))
                     : Verdict.of(Verdict.Cause.FENCING_DISABLED, "fencing is disabled for the whole cluster");
         }

@@ -167,9 +167,13 @@ final class Fates {
         if (failure != null && failure.losesNode()) {
             return FateReason.Absence.UNMOVABLE;
         }
-        boolean lives = plan.membership().votes().stream().anyMatch(partition -> partition.nodes().contains(node))
-                && plan.lost().stream().anyMatch(each -> each.name().equals(node));
+        boolean lives = plan.lost().stream().anyMatch(lost -> lost.name().equals(node) && isRunning(lost));
         return lives ? FateReason.Absence.APART : FateReason.Absence.GONE;
+    }
+
+    private boolean isRunning(Node node) {
+        return node.isClusterNode() ? plan.membership().votes().stream().anyMatch(partition -> partition.nodes().contains(node.name()))
+                : plan.failures().outage().works(node);
     }
 
     private Optional<FateReason> takenAlong(String instance, Optional<String> from) {
