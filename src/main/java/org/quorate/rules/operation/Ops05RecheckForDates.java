@@ -2,7 +2,6 @@ package org.quorate.rules.operation;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
@@ -11,11 +10,10 @@ import org.quorate.model.NvSet;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.schedule.RecheckInterval;
 
 final class Ops05RecheckForDates implements Rule {
 
-    /// in ms, where `cluster-recheck-interval` is not set
-    private static final long DEFAULT = 900_000;
     private static final long MINUTE = 60_000;
 
     @Override
@@ -26,8 +24,8 @@ final class Ops05RecheckForDates implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Cluster cluster = facts.topology().cluster();
-        long interval = cluster.property("cluster-recheck-interval").flatMap(Durations::millis).orElse(DEFAULT);
-        if (interval > 0 && interval < DEFAULT) {
+        long interval = RecheckInterval.millis(cluster);
+        if (interval > 0 && interval < RecheckInterval.DEFAULT_MILLIS) {
             return Stream.empty();
         }
         String how = interval > 0 ? "but Pacemaker rechecks it only every %d minutes"

@@ -157,9 +157,10 @@ final class RemoteConsequences {
 
     /// Source: observed with Pacemaker 2.1.5
     private static Gap unfencedRemote() {
-        return new Gap(UNFENCED_REMOTE, "at once",
-                "Without fencing, Pacemaker cannot stop the resources of a lost remote node: assuming that they start elsewhere at once. "
-                        + "They can stay stopped until the scheduler runs again (cluster-recheck-interval). Enable fencing");
+        return new Gap(UNFENCED_REMOTE, "after cluster-recheck-interval",
+                "Without fencing, the resources of a lost remote node stay stopped until the scheduler runs again: assuming after "
+                        + "cluster-recheck-interval. With reconnect_interval, they can stay stopped until the cluster changes. "
+                        + "Enable fencing");
     }
 
     private static Gap race() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -12,12 +13,14 @@ import org.quorate.Designs;
 import org.quorate.analysis.Gap;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
+import org.quorate.model.Network;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Sweeps and goals count what Pacemaker does if fencing fails.
@@ -86,6 +89,45 @@ class FailedFencingTest {
         assertThat(outcome.warnings()).contains(new Warning.FencingDisabled(List.of("edge")));
         assertThat(Play.engine(designs.design()).gaps(List.of(outcome))).map(Gap::option)
                 .contains("when the resources of an unfenced remote node are recovered");
+    }
+
+    @Test
+    void withoutFencingTheResourcesOfARemoteNodeWaitForTheRecheck() {
+        Designs designs = strandedRemote().property("stonith-enabled", "false");
+        Outcome usual = Play.on(designs).then("edge");
+        Outcome sooner = Play.on(designs.property("cluster-recheck-interval", "90s")).then("edge");
+
+        assertThat(downtimeOfApp(sooner)).isBetween(90L, 150L);
+        assertThat(downtimeOfApp(usual) - downtimeOfApp(sooner)).isEqualTo(900 - 90);
+    }
+
+    private static long downtimeOfApp(Outcome outcome) {
+        return outcome.downtimes().get("app").seconds();
+    }
+
+    @Test
+    void aDisabledDeviceIsNamedAsTheReason() {
+        Outcome outcome = Play.on(Designs.cluster().nodes(3).fenceEach().meta("fence-node3", "target-role", "Stopped")).then("node3");
+
+        assertThat(outcome.fenced()).singleElement().satisfies(fencing -> {
+            assertThat(fencing.reason().word()).isEqualTo("no-device");
+            assertThat(fencing.reason().text()).contains("fence-node3");
+        });
+    }
+
+    @Test
+    void aRemoteNodeThatStillRunsIsUnreachableAndNotDown() {
+        Designs designs = Designs.cluster().hosts(3).network("lan", Network.Purpose.CLUSTER).switches("core", "lan").switches("far", "lan")
+                .port("host1", "lan", "core").port("host2", "lan", "core").port("host3", "lan", "core").remote("edge")
+                .port("edge-host", "lan", "far").fenceEach().resource("app")
+                .location("app", "edge", "100");
+
+        assertThat(reasonOfApp(Play.on(designs).then("far"))).contains(new FateReason.NodeGone("edge", FateReason.Absence.APART));
+        assertThat(reasonOfApp(Play.on(designs).then("edge-host"))).contains(new FateReason.NodeGone("edge", FateReason.Absence.GONE));
+    }
+
+    private static Optional<FateReason> reasonOfApp(Outcome outcome) {
+        return outcome.fates().stream().filter(fate -> fate.instance().equals("app")).findFirst().orElseThrow().reason();
     }
 
     @Test

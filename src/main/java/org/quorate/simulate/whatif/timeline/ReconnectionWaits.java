@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Reconnection;
 import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.schedule.RecheckInterval;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -22,6 +25,7 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 import org.quorate.text.Names;
 
 /// Delays the connection to a remote node that answers again: until its failure expires, or until another cluster node has given up.
+/// Without fencing, also delays the resources of a lost remote node until the scheduler runs again.
 final class ReconnectionWaits {
 
     /// @param text a sentence with a placeholder for the names
@@ -31,6 +35,8 @@ final class ReconnectionWaits {
     private final Facts facts;
     private final Course course;
     private final Map<String, Wait> waits = new LinkedHashMap<>();
+    /// By unfenced remote node, the wait of its resources.
+    private final Map<String, Wait> rechecks = new LinkedHashMap<>();
     /// By remote node, when the cluster has found it lost.
     private final Map<String, When> lost = new HashMap<>();
     private final Map<String, FencingPlan.Cause> causes = new HashMap<>();
@@ -53,7 +59,7 @@ final class ReconnectionWaits {
     When earliest(RecoveryAction action, When otherwise) {
         Reconnection reconnection = action.primitive().isRemoteConnection() ? Reconnection.of(facts, action.name()).orElse(null) : null;
         if (reconnection == null) {
-            return otherwise;
+            return afterRecheck(action, otherwise);
         }
         Wait wait = waits.get(action.name());
         if (wait == null) {
@@ -69,6 +75,25 @@ final class ReconnectionWaits {
         waits.put(action.name(), wait);
         delays.putIfAbsent(action.name(), begin.typical() - otherwise.typical());
         return begin;
+    }
+
+    /// The first transition cannot stop a resource on an unfenced remote node, and the end of that transition causes no further one.
+    ///
+    /// Source: observed with Pacemaker 2.1.5
+    private When afterRecheck(RecoveryAction action, When otherwise) {
+        String node = action.fate().from().orElse("");
+        boolean isUnfenced = course.plan().unfenced().stream().anyMatch(lost -> lost.kind() == Node.Kind.REMOTE && lost.name().equals(
+                node));
+        if (!isUnfenced || action.deed() != Deed.START) {
+            return otherwise;
+        }
+        long configured = RecheckInterval.millis(facts.topology().cluster());
+        long interval = configured > 0 ? configured : RecheckInterval.DEFAULT_MILLIS;
+        String origin = (configured > 0 ? "%s %s" : "%s is disabled; assuming %s").formatted(RecheckInterval.PROPERTY, Durations.seconds(
+                interval));
+        Wait wait = rechecks.computeIfAbsent(node, _ -> new Wait(otherwise, otherwise.plus(interval, interval),
+                "Pacemaker runs the scheduler again, and treats the resources of %s as stopped.", origin));
+        return When.later(otherwise, wait.end);
     }
 
     private Optional<Wait> afterLoss(Reconnection reconnection) {
@@ -111,14 +136,18 @@ final class ReconnectionWaits {
     }
 
     List<TimelineStep> steps() {
-        Map<Wait, List<String>> alike =
-                waits.keySet().stream().collect(Collectors.groupingBy(waits::get, LinkedHashMap::new, Collectors.toList()));
-        return alike.entrySet().stream().map(entry -> step(entry.getKey(), entry.getValue())).toList();
+        return Stream.concat(steps(waits, "wait to reconnect"), steps(rechecks, "wait for the scheduler")).toList();
     }
 
-    private static TimelineStep step(Wait wait, List<String> names) {
+    private static Stream<TimelineStep> steps(Map<String, Wait> waits, String label) {
+        Map<Wait, List<String>> alike =
+                waits.keySet().stream().collect(Collectors.groupingBy(waits::get, LinkedHashMap::new, Collectors.toList()));
+        return alike.entrySet().stream().map(entry -> step(entry.getKey(), entry.getValue(), label));
+    }
+
+    private static TimelineStep step(Wait wait, List<String> names, String label) {
         return new TimelineStep(TimelineStep.Kind.RECONNECTION, Lane.of(Lane.Subject.NODES, names), TimelineStep.Ending.DONE,
-                wait.begin.typical(), wait.end.typical(), wait.end.bound(), "wait to reconnect",
+                wait.begin.typical(), wait.end.typical(), wait.end.bound(), label,
                 wait.text.formatted(Names.listed(names, Prose.MOST)), List.of(), wait.origin);
     }
 
