@@ -13,7 +13,6 @@ final class Feasibility {
     private final FencingReach fencing;
     private final boolean[] blocked;
     private final boolean[] promotionBlocked;
-    private final boolean heldUp;
     private boolean changed;
 
     Feasibility(Work work) {
@@ -21,7 +20,6 @@ final class Feasibility {
         fencing = new FencingReach(work, this);
         blocked = new boolean[work.rscs.length];
         promotionBlocked = new boolean[work.rscs.length];
-        heldUp = fencing.holdsUp();
     }
 
     Assignment judge() {
@@ -30,7 +28,7 @@ final class Feasibility {
                 Reason reason = own(rsc);
                 if (reason != null) {
                     block(rsc, reason, Obstacle.NONE);
-                } else if (isHeldUp(rsc) && rsc.next == Role.PROMOTED && rsc.role != Role.PROMOTED) {
+                } else if (rsc.next == Role.PROMOTED && rsc.role != Role.PROMOTED && isPromotionHeldUp(rsc)) {
                     blockPromotion(rsc);
                 }
             }
@@ -47,7 +45,17 @@ final class Feasibility {
         } while (changed);
         Restarts restarts = new Restarts(work, this);
         new StalledActions(work, this, fencing, restarts).block();
+        blockCutOff();
         return new Conclusion(work, this, fencing, stops, restarts).assignment();
+    }
+
+    /// Pacemaker cannot manage the resources on a node that is cut off. It schedules no stop for them, so their dependents continue.
+    private void blockCutOff() {
+        for (Rsc rsc : work.rscs) {
+            if (rsc.item.isPrimitive() && runs(rsc) && fencing.isCutOff(rsc.assigned)) {
+                block(rsc, Reason.FENCING, Obstacle.NONE);
+            }
+        }
     }
 
     /// No instance of a clone is promoted while its promoted instance may still run on a node that cannot be fenced.
@@ -91,7 +99,7 @@ final class Feasibility {
         if (!here && fencing.isInBlockedContainer(node)) {
             return Reason.GUEST;
         }
-        if (isHeldUp(rsc) && (!here || rsc.stop) && !migrates(rsc)) {
+        if ((!here || rsc.stop) && (fencing.holdsUp(rsc) && !migrates(rsc) || fencing.isCutOff(node))) {
             return Reason.FENCING;
         }
         return !rsc.isActive() && waitsForProbe(rsc) ? Reason.PENDING : null;
@@ -115,8 +123,8 @@ final class Feasibility {
         };
     }
 
-    private boolean isHeldUp(Rsc rsc) {
-        return heldUp && rsc.item.requires == Item.Requires.FENCING;
+    private boolean isPromotionHeldUp(Rsc rsc) {
+        return rsc.item.requires == Item.Requires.FENCING && fencing.holdsUp(rsc) || fencing.isCutOff(rsc.assigned);
     }
 
     /// a live migration is no start
@@ -186,7 +194,7 @@ final class Feasibility {
                 continue;
             }
             Item connection = work.problem.connections[rsc.assigned];
-            if (connection != null && !runs(work.rsc(connection))) {
+            if (connection != null && !runs(work.rsc(connection)) && !fencing.isCutOff(rsc.assigned)) {
                 block(rsc, Reason.GUEST, Obstacle.of(connection.container == null ? connection : connection.container));
             } else if (rsc.item.container != null && !runs(work.rsc(rsc.item.container))) {
                 block(rsc, Reason.GUEST, Obstacle.of(rsc.item.container));

@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +15,8 @@ final class FencingReach {
     private final Feasibility feasibility;
     /// the nodes that run a primitive
     private final BitSet inUse = new BitSet();
+    /// The nodes whose fencing is planned and never completes.
+    private final List<SchedulerNode> neverFenced;
 
     FencingReach(Work work, Feasibility feasibility) {
         this.work = work;
@@ -23,6 +26,7 @@ final class FencingReach {
                 inUse.set(rsc.runningOn[0]);
             }
         }
+        neverFenced = work.problem.nodes.stream().filter(node -> isNeverFenced(node.index())).toList();
     }
 
     /// A node where the resource may still run and that cannot be fenced; -1: none.
@@ -39,6 +43,9 @@ final class FencingReach {
 
     private boolean isOutOfReach(int node) {
         Item connection = work.problem.connections[node];
+        if (isCutOff(node)) {
+            return true;
+        }
         return connection == null ? work.standing.unclean[node] && !canFence(node)
                 : connection.container != null ? isInBlockedContainer(node) || !canFenceGuest(work.rsc(connection.container))
                 : !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
@@ -51,15 +58,32 @@ final class FencingReach {
                 && work.marks(work.rsc(connection.container)).contains(Activity.Mark.BLOCKED);
     }
 
-    /// Whether the fencing of some node is planned and fails, so that nothing comes of what is planned for afterwards: every start, and every promotion,
-    /// of a resource that requires fencing.
-    boolean holdsUp() {
-        for (int node = 0; node < work.nodes; node++) {
-            if (isFencedInVain(node) && !isNoticedLate(node)) {
-                return true;
-            }
+    /// Whether the start of a resource waits for a fencing that fails. Its state is known on the nodes where it runs.
+    boolean holdsUp(Rsc rsc) {
+        return !neverFenced.isEmpty() && work.problem.startAwaitsFencing(rsc.item,
+                neverFenced.stream().filter(node -> IntStream.of(rsc.runningOn).noneMatch(own -> own == node.index())));
+    }
+
+    /// Whether a healthy node has lost the holder of its connection, and the new connection waits for a fencing that fails.
+    boolean isCutOff(int node) {
+        Item item = work.problem.connections[node];
+        if (item == null || !work.standing.online[node]) {
+            return false;
         }
-        return false;
+        Rsc connection = work.rsc(item);
+        return connection.managed && connection.assigned >= 0 && connection.isActive() && work.standing.unclean[connection.runningOn[0]]
+                && holdsUp(connection);
+    }
+
+    private boolean isNeverFenced(int node) {
+        Item connection = work.problem.connections[node];
+        if (connection == null || connection.container == null) {
+            return isFencedInVain(node) && !isNoticedLate(node);
+        }
+        List<SchedulerNode> nodes = work.problem.nodes;
+        return work.standing.reset[node] && IntStream.of(work.rsc(connection.container).runningOn)
+                .anyMatch(host -> !work.standing.isGuest(host) && isNeverFenced(host)
+                        && work.problem.isFencedAfterHost(nodes.get(node).name(), nodes.get(host).name()));
     }
 
     /// A remote node that fails together with cluster nodes or resources is noticed only when those have been recovered.

@@ -350,12 +350,24 @@ public final class SchedulingProblem {
     ///
     /// Source: lib/pacemaker/pcmk_sched_fencing.c (`order_start_vs_fencing`)
     public boolean startAwaitsFencing(String instance, Stream<String> fenced) {
-        return item(instance).filter(item -> switch (item.requires) {
+        return item(instance).filter(item -> startAwaitsFencing(item, fenced.flatMap(name -> node(name).stream()))).isPresent();
+    }
+
+    boolean startAwaitsFencing(Item item, Stream<SchedulerNode> fenced) {
+        return switch (item.requires) {
             case NOTHING -> false;
             case FENCING -> true;
-            case QUORUM -> fenced.flatMap(name -> node(name).stream())
-                    .anyMatch(node -> initial[item.index].at(node.index()) != Scores.ABSENT && !StartProbes.isProbed(item, node));
-        }).isPresent();
+            case QUORUM ->
+                    fenced.anyMatch(node -> initial[item.index].at(node.index()) != Scores.ABSENT && !StartProbes.isProbed(item, node));
+        };
+    }
+
+    /// Whether a guest node counts as fenced only after its lost host. It is fenced once its container counts as stopped, which may not
+    /// require fencing. The scheduler processes nodes by name, and also waits for a host that it has processed earlier.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_fencing.c (`pcmk__fence_guest`)
+    public boolean isFencedAfterHost(String guest, String host) {
+        return container(guest).filter(container -> requiresFencing(container) || host.compareToIgnoreCase(guest) < 0).isPresent();
     }
 
     /// Whether a partition without quorum may fence a remote node that it is connected to.

@@ -202,8 +202,15 @@ final class Fates {
         }
         Turn turn = turn(instance, from, to);
         boolean starts = turn != Turn.KEPT && turn != Turn.MIGRATED;
-        return starts && problem.requiresFencing(instance) || to.flatMap(this::machine).filter(places::containsKey)
+        Stream<String> unfenced = problem.nodeNames().stream().filter(node -> isNeverFenced(node) && !from.equals(Optional.of(node)));
+        return starts && problem.startAwaitsFencing(instance, unfenced) || to.flatMap(this::machine).filter(places::containsKey)
                 .filter(vm -> isHeldUp(vm, Optional.ofNullable(before.get(vm)), places.get(vm).runsOn())).isPresent();
+    }
+
+    private boolean isNeverFenced(String node) {
+        return problem.container(node).map(before::get)
+                .map(host -> plan.situation().stuck().contains(host) && problem.isFencedAfterHost(node, host))
+                .orElseGet(() -> plan.situation().stuck().contains(node) && assignment.fenced().contains(node));
     }
 
     private boolean waitsForFencing(Placed placed) {

@@ -98,7 +98,8 @@ final class RecoverySteps {
             return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
-        if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
+        if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()
+                && !isCutOff(fate.from().get(), course)) {
             actions.add(course.isAlive(fate.from().get()) && !course.plan().failures().isForcedToStop(fate.instance())
                     ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "demote"), limit(primitive, "demote"))
                     : new RecoveryAction(Deed.DEMOTE, primitive, fate, impliedAwaits(fate, course), 0, 0));
@@ -128,6 +129,13 @@ final class RecoverySteps {
         return actions.stream();
     }
 
+    /// Whether a healthy remote node executes nothing, because its connection has lost its holder and is blocked.
+    private static boolean isCutOff(String node, Course course) {
+        return course.isAlive(node) && course.decision().problem().isConnection(node) && course.fates().stream()
+                .anyMatch(fate -> fate.instance().equals(node) && fate.turn() == Turn.BLOCKED
+                        && fate.from().filter(course::isAlive).isEmpty());
+    }
+
     /// Returns the time of a start that returns without starting a former primary; empty for a normal start.
     static Optional<Long> startBeforeTakeover(Facts facts, Primitive primitive, Fate fate) {
         boolean isFormerPrimary = fate.turn() == Turn.RESTARTED && fate.role().before() && !fate.role().after();
@@ -152,14 +160,10 @@ final class RecoverySteps {
         return guest.filter(node -> isFenced(node, course)).isPresent() ? Awaits.FENCING : awaits(fate, course);
     }
 
-    /// A guest node counts as fenced once its container counts as stopped, which may not require fencing. The scheduler processes nodes
-    /// by name, and also waits for a host that it has processed earlier.
-    ///
-    /// Source: lib/pacemaker/pcmk_sched_fencing.c (`pcmk__fence_guest`)
     private static boolean isFenced(String node, Course course) {
         SchedulingProblem problem = course.decision().problem();
-        return !course.isAlive(node) && problem.container(node).map(container -> problem.requiresFencing(container)
-                || course.before().placement().getOrDefault(container, "").compareToIgnoreCase(node) < 0).orElse(true);
+        return !course.isAlive(node) && problem.container(node)
+                .map(container -> problem.isFencedAfterHost(node, course.before().placement().getOrDefault(container, ""))).orElse(true);
     }
 
     /// the same that happens to several at the same time
