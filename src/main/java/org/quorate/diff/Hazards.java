@@ -10,6 +10,7 @@ import org.quorate.analysis.Reconnection;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
@@ -109,7 +110,7 @@ public final class Hazards {
 
     /// The last of them says when.
     private void stops(List<ObjectChange> changes) {
-        List<String> reasons = new ArrayList<>(ChangeScript.outages(before, after).stream().map(what -> what + ".").toList());
+        List<String> reasons = new ArrayList<>(CorosyncChange.outages(before, after).stream().map(what -> what + ".").toList());
         if (changes.stream().anyMatch(Differences::isOfSbd)) {
             reasons.addFirst("the SBD configuration changes. The change script lists the steps in its header.");
         }

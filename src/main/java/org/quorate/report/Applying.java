@@ -14,7 +14,7 @@ import org.quorate.diff.Comparison;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Finding;
 import org.quorate.model.Primitive;
@@ -53,7 +53,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         Renamed.of(comparison).forEach(renamed -> lines.add(Html.of("li",
                 "%s is renamed to %s. The service is down while the old resource stops and the new one starts.".formatted(renamed.from(),
                         renamed.to()))));
-        if (ChangeScript.restartsQuorumDevice(comparison.before(), comparison.after())) {
+        if (CorosyncChange.restartsQuorumDevice(comparison.before(), comparison.after())) {
             lines.add(Html.of("li", "The script changes the quorum device while the cluster is running. pcs allows this, although its help "
                     + "requires a stopped cluster. pcs restarts corosync-qdevice on all nodes, "
                     + "and the device's votes are missing during the restart. "

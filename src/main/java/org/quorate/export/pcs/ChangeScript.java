@@ -8,43 +8,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AttributeWriterTable;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
-import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
-import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.UncheckedHardware;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
-import org.quorate.export.corosync.CorosyncExporter;
-import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
-import org.quorate.export.pcs.command.PcsPlan.Device;
 import org.quorate.export.pcs.command.PcsPlan.Part;
-import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.RunTime;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Secrets;
-import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
-import org.quorate.model.CibBoolean;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -54,13 +46,7 @@ import org.quorate.model.Value;
 
 /// Writes the change script: the pcs commands that lead from one design to another, followed by the [Runner], which applies them.
 public final class ChangeScript {
-    private static final String STOPPED = "outage";
-    private static final String LIVE = "corosync";
-    private static final String JOIN = "join";
-    private static final Map<String, String> FUNCTIONS = Map.of(LIVE, "changes corosync.conf while the cluster runs",
-            STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
-            JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push",
-            "build",
+    private static final Map<String, String> FUNCTIONS = Map.of("build",
             "builds new.xml from the current configuration, or from the CIB file that follows, and shows the impact; changes nothing",
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
     private static final String BACK = "back";
@@ -74,14 +60,12 @@ public final class ChangeScript {
     private final ManualSteps manualSteps;
     private final PcsVersion version;
     private final PcsPlan whole;
-    private final ClusterStart start;
     private final List<Part> parts;
     private final AttributeStages stages;
     private final List<String> ownWriters;
     private final List<String> secretParameters;
     private final Optional<JoinText> join;
-    private final List<Command> corosync;
-    private final Map<String, Set<String>> corosyncOptions;
+    private final CorosyncChange corosync;
     /// empty: the change lacks a stop of the cluster, or a push
     private final Optional<StopOrder> order;
     private final Secrets secrets;
@@ -103,27 +87,21 @@ public final class ChangeScript {
         Side old = side(before);
         Side now = side(after);
         whole = now.plan();
-        // SBD settings are changed manually, so either delay can be in force.
-        start = new ClusterStart(
-                Math.max(Facts.of(before.topology()).sbd().startDelay(), Facts.of(after.topology()).sbd().startDelay()) / 1000);
-        CorosyncCommands commands = corosync(before, after, deviceCommand(whole.setup()));
-        corosync = commands.commands();
-        corosyncOptions = commands.options();
-        Map<String, List<String>> joining = commands.joining();
+        corosync = new CorosyncChange(before, after, whole.setup());
+        Map<String, List<String>> joining = corosync.joining();
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(before, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of()
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
         parts = parts(meanwhile, now, RenamedProperties.between(before, PacemakerTarget.applied(after, options.target())));
-        order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
+        order = parts.isEmpty() ? Optional.empty() : corosync.order(changes);
         stages = new AttributeStages(Facts.of(before.topology()), Facts.of(after.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
         secretParameters = Stream.concat(old.secretParameters(), now.secretParameters()).distinct().toList();
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.change(secrets, version);
-        join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
-                whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), start, spelling));
-        manualSteps = new ManualSteps(before, after, changes,
-                new ManualSteps.Script(whole.setup().flatMap(Setup::sbd), corosync, joining.keySet(), () -> !parts.isEmpty()),
+        join = joining.isEmpty() ? Optional.empty()
+                : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
+        manualSteps = new ManualSteps(before, after, changes, corosync, () -> !parts.isEmpty(),
                 new RemoteNodeSteps(old.topology(), now.topology()).all());
     }
 
@@ -147,29 +125,9 @@ public final class ChangeScript {
         Adapted later = Adapted.of(after, Optional.empty());
         Topology old = exported(Adapted.like(after, before, Optional.empty()), after).topology();
         Topology now = exported(later, after).topology();
-        Optional<Setup> setup = PcsPlanner.setup(now, later.version());
-        CorosyncCommands commands = corosync(before, after, deviceCommand(setup));
-        ManualSteps.Script script = new ManualSteps.Script(setup.flatMap(Setup::sbd), commands.commands(), commands.joining().keySet(),
-                () -> !new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).parts.isEmpty());
-        return new ManualSteps(before, after, changes, script, new RemoteNodeSteps(old, now).all()).asLeftOut();
-    }
-
-    private static List<String> deviceCommand(Optional<Setup> setup) {
-        return setup.flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add"));
-    }
-
-    /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
-    ///
-    /// Source: pcs 0.11 lib/corosync/config_facade.py (`update_quorum_device`), lib/env.py (`_push_corosync_conf_live`)
-    public static boolean restartsQuorumDevice(Design before, Design after) {
-        return corosync(before, after, List.of()).commands().stream()
-                .anyMatch(command -> command.calls("quorum", "device", "update"));
-    }
-
-    /// Changes of corosync.conf that a running cluster does not take, in words.
-    public static List<String> outages(Design before, Design after) {
-        return corosync(before, after, List.of()).commands().stream().filter(command -> !command.live())
-                .map(command -> "%s (now %s)".formatted(String.join(" ", command.words()), command.now())).toList();
+        CorosyncChange corosync = new CorosyncChange(before, after, PcsPlanner.setup(now, later.version()));
+        BooleanSupplier pushes = () -> !new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).parts.isEmpty();
+        return new ManualSteps(before, after, changes, corosync, pushes, new RemoteNodeSteps(old, now).all()).asLeftOut();
     }
 
     /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
@@ -237,50 +195,16 @@ public final class ChangeScript {
         }).toList();
     }
 
-    private static CorosyncCommands corosync(Design before, Design after, List<String> device) {
-        Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
-        Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        return have.isEmpty() || want.isEmpty() ? new CorosyncCommands(members(before, after), members(after, before), device)
-                : new CorosyncCommands(have, want, device);
-    }
-
-    /// Where a corosync.conf is not known, who comes and goes still is. A node without an address is reached by its name.
-    private static Map<String, String> members(Design design, Design other) {
-        Map<String, String> conf = new TreeMap<>();
-        List<ClusterNode> nodes = design.topology().all(ClusterNode.class).toList();
-        if (other.topology().all(ClusterNode.class).findAny().isEmpty()) {
-            return conf;
-        }
-        for (ClusterNode node : nodes) {
-            boolean stays = other.topology().named(ClusterNode.class, node.name()).isPresent();
-            List<String> addresses = stays || node.addresses().isEmpty() ? List.of(node.name()) : node.addresses();
-            for (int link = 0; link < addresses.size(); link++) {
-                conf.put("node %s ring%d_addr".formatted(node.name(), link), addresses.get(link));
-            }
-        }
-        if (PcsDefaults.twoNode(nodes.size(), Map.of(), false)) {
-            conf.put("quorum two_node", "1");
-        }
-        return conf;
-    }
-
     private ExportResult render() {
-        List<Command> live = corosync.stream().filter(command -> command.live() && !command.byHand()).toList();
-        List<Command> stopped = corosync.stream().filter(command -> !command.live() && !command.byHand()).toList();
-        List<String> functions = new ArrayList<>(Stream
-                .of(live.isEmpty() ? "" : LIVE, join.isEmpty() ? "" : JOIN, parts.isEmpty() ? "" : "build", parts.isEmpty() ? "" : "push")
-                .filter(name -> !name.isEmpty()).toList());
-        if (!stopped.isEmpty()) {
-            functions.add(order.filter(StopOrder::pushFirst).isPresent() ? functions.size() : live.isEmpty() ? 0 : 1, STOPPED);
-        }
+        List<String> functions = corosync.functionsAround(parts.isEmpty() ? List.of() : List.of("build", "push"),
+                order.filter(StopOrder::pushFirst).isPresent());
         head(functions);
         if (functions.isEmpty()) {
             text.lines("\ngrep '^#  ' \"$0\"; exit 2");
             return text.result(manualSteps.asLeftOut());
         }
         variables(functions);
-        function(LIVE, live.stream().map(Command::words).toList());
-        outage(stopped);
+        new CorosyncText(corosync, text, spelling).write();
         if (!parts.isEmpty()) {
             join.ifPresent(nodes -> nodes.write(text));
             text.function("configuration", () -> {
@@ -301,10 +225,8 @@ public final class ChangeScript {
         text.line(functions.isEmpty() ? "#   No commands: pcs does not support any part of this change."
                 : "#   " + variables + "bash THIS-FILE FUNCTION");
         text.line("#");
-        functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
-        if (join.isPresent()) {
-            text.lines("#\n#   " + FormingText.DEFAULT_CLUSTER_NOTICE);
-        }
+        functions.forEach(name -> text.line("#   %-9s %s".formatted(name, CorosyncText.PURPOSES.getOrDefault(name, FUNCTIONS.get(name)))));
+        new CorosyncText(corosync, text, spelling).writeNotices();
         text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
         text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
         text.paragraph(options.interruptions().isEmpty() ? List.of()
@@ -333,47 +255,6 @@ public final class ChangeScript {
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
                 .flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {
             Roles.VARIABLES.forEach(text::line);
-        }
-    }
-
-    private void function(String name, List<List<String>> commands) {
-        if (!commands.isEmpty()) {
-            text.lines("\n" + name + "() {");
-            refuseValuesByHand();
-            ifStopped("Not finished. The commands before the failed one have taken effect.");
-            commands.forEach(words -> text.inside(spelling.command("pcs", Spelling.guarded(words))));
-            text.line("}");
-        }
-    }
-
-    private void ifStopped(String message) {
-        text.line(INDENTATION + "if_stopped " + ShellQuoting.word(message));
-    }
-
-    private void refuseValuesByHand() {
-        corosyncOptions.forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
-    }
-
-    private void outage(List<Command> commands) {
-        if (!commands.isEmpty()) {
-            text.lines("\n" + STOPPED + "() {");
-            refuseValuesByHand();
-            boolean staysInMaintenance = after.topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
-            String endMaintenance = "pcs property set maintenance-mode=";
-            String restart = "Not finished. To start the cluster again, run:  " + start.allNodes();
-            ifStopped(restart + (staysInMaintenance ? "" : "; " + endMaintenance));
-            if (!staysInMaintenance) {
-                text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
-                text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");
-            }
-            text.inside(List.of("pcs property set maintenance-mode=true", "pcs cluster stop --all"));
-            commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));
-            text.line(INDENTATION + start.allNodes());
-            if (!staysInMaintenance) {
-                text.line(INDENTATION + "if [[ $found ]]; then echo 'The cluster stays in maintenance mode, as before.'; return; fi");
-                text.line(INDENTATION + endMaintenance);
-            }
-            text.line("}");
         }
     }
 }

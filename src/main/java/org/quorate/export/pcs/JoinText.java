@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlan.Watchdogs;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
@@ -18,11 +19,8 @@ import org.quorate.model.FencingLevel.NodeTarget;
 /// The function `join` of a change script. One push of what [JoiningNodesDesign] need, then the nodes one by one.
 ///
 /// @param parts   of that push
-/// @param nodes   the addresses of each new cluster node
 /// @param entries the steps that give a file the nodes, as a cluster gets them when they join
-/// @param sbd     the words of `stonith sbd enable`; none without SBD
-record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, ClusterStart start,
-        Spelling spelling) {
+record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spelling spelling) {
 
     /// pcs refuses a fencing level for a node that has not joined yet, so these levels are added with cibadmin.
     static List<Part> withLevelsAsXml(List<Part> parts, Side design, Set<String> joining) {
@@ -44,17 +42,18 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
                 join() {
                     prepare_for_joining
                     if_stopped 'Stopped while nodes were joining. Add the missing ones with the pcs commands of the join function.'""");
-        nodes.forEach((name, addresses) -> {
+        change.joining().forEach((name, addresses) -> {
             List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
             text.inside(FormingText.auth(spelling, List.of(name, all.getFirst())));
             List<String> add = Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList();
-            text.inside(start.newNode(name, add, spelling));
+            text.inside(change.start().newNode(name, add, spelling));
         });
         text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
     }
 
     /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.
     private List<String> watchdogs(String node) {
+        List<String> sbd = change.sbd().map(Watchdogs::enable).orElse(List.of());
         return sbd.stream().map(word -> word.endsWith("@" + node) ? word.substring(0, word.lastIndexOf('@')) : word)
                 .filter(word -> word.startsWith("device=") || word.startsWith("watchdog=") && !word.contains("@")).toList();
     }

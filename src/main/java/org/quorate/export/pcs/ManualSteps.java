@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.agents.SecretParameters;
@@ -29,25 +28,21 @@ import org.quorate.model.ElementId;
 /// The work that a change script leaves to the administrator, in an order that fences nothing.
 final class ManualSteps {
 
-    /// What the script does itself.
-    ///
-    /// @param sbd     the SBD setup of the later design
-    /// @param joining the names of the cluster nodes that it adds
-    /// @param pushes  whether it changes the CIB
-    record Script(Optional<PcsPlan.Watchdogs> sbd, List<Command> corosync, Set<String> joining, BooleanSupplier pushes) {
-    }
-
     private static final String RESTART = "Stop and start the cluster on all nodes: pcs cluster stop --all; pcs cluster start --all";
 
     private final Facts before;
     private final Facts after;
-    private final Script script;
+    private final CorosyncChange corosync;
+    private final BooleanSupplier pushes;
     private final List<ManualStep> steps = new ArrayList<>();
 
-    ManualSteps(Design before, Design after, List<ObjectChange> changes, Script script, List<ManualStep> ofRemoteNodes) {
+    /// @param pushes whether the script changes the CIB
+    ManualSteps(Design before, Design after, List<ObjectChange> changes, CorosyncChange corosync, BooleanSupplier pushes,
+            List<ManualStep> ofRemoteNodes) {
         this.before = Facts.of(before.topology());
         this.after = Facts.of(after.topology());
-        this.script = script;
+        this.corosync = corosync;
+        this.pushes = pushes;
         HardwareMatch match = new HardwareMatch(this.before.topology(), this.after.topology());
         AddressSteps addresses = new AddressSteps(this.before, this.after, match);
         HardwareSteps hardware = new HardwareSteps(this.before, this.after, match, addresses);
@@ -88,7 +83,8 @@ final class ManualSteps {
     }
 
     private List<ManualStep> joiningNodes() {
-        return after.topology().all(ClusterNode.class).filter(node -> script.joining().contains(node.name()) && node.addresses().isEmpty())
+        return after.topology().all(ClusterNode.class)
+                .filter(node -> corosync.joining().containsKey(node.name()) && node.addresses().isEmpty())
                 .map(node -> ManualStep.before("In the script's join function, add an addr= for each link of %s. Its addresses are unknown."
                         .formatted(node.name())).about(node.id()))
                 .toList();
@@ -115,7 +111,7 @@ final class ManualSteps {
         if (isRemoved) {
             texts.addAll(List.of("Disable SBD: pcs stonith sbd disable", RESTART));
         } else {
-            List<String> enable = script.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
+            List<String> enable = corosync.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
             texts.addAll(newDisks());
             texts.add(enabling(change) + ": pcs " + ShellQuoting.words(enable));
             texts.add(RESTART);
@@ -136,7 +132,7 @@ final class ManualSteps {
     private List<String> newDisks() {
         List<String> had = before.sbd().disks().value().orElse(List.of());
         List<String> texts = new ArrayList<>();
-        for (Map.Entry<String, List<String>> disk : script.sbd().map(PcsPlan.Watchdogs::disks).orElse(Map.of()).entrySet()) {
+        for (Map.Entry<String, List<String>> disk : corosync.sbd().map(PcsPlan.Watchdogs::disks).orElse(Map.of()).entrySet()) {
             if (!had.contains(disk.getKey())) {
                 texts.add("If %s has no SBD header, create one. This overwrites the disk: pcs %s".formatted(disk.getKey(),
                         ShellQuoting.words(disk.getValue())));
@@ -161,15 +157,15 @@ final class ManualSteps {
 
     /// The values for which pcs has no command. They follow the script's own changes of corosync.conf, which can overwrite them.
     private List<ManualStep> corosyncConf(List<ObjectChange> changes) {
-        List<Command> byHand = script.corosync().stream().filter(Command::byHand).toList();
+        List<Command> byHand = corosync.commands().stream().filter(Command::byHand).toList();
         if (byHand.isEmpty()) {
             return List.of();
         }
-        List<String> functions = script.corosync().stream().filter(command -> !command.byHand())
+        List<String> functions = corosync.commands().stream().filter(command -> !command.byHand())
                 .map(command -> command.live() ? "corosync" : "outage").distinct().toList();
-        boolean followsScript = script.pushes().getAsBoolean()
-                ? StopOrder.of(script.corosync(), changes, !script.joining().isEmpty()).filter(StopOrder::pushFirst).isPresent()
-                : !functions.isEmpty() || !script.joining().isEmpty();
+        boolean followsScript = pushes.getAsBoolean()
+                ? corosync.order(changes).filter(StopOrder::pushFirst).isPresent()
+                : !functions.isEmpty() || !corosync.joining().isEmpty();
         List<String> texts = new ArrayList<>();
         if (!followsScript && !functions.isEmpty()) {
             texts.add("Run only this part of the script now, and the rest after these steps: " + String.join(", then ", functions));
