@@ -13,6 +13,7 @@ import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.designfile.ElementEntries;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
 import org.quorate.export.change.ObjectKey.Type;
@@ -55,8 +56,8 @@ public final class Differences {
         differences.add(Part.MACHINE_ROOM, room(before.topology()), room(after.topology()));
         differences.found.addAll(HardwareLinks.between(before.topology(), after.topology(), id -> id));
         differences.add(Part.COROSYNC, corosync(before, after), corosync(after, before));
-        Map<ObjectKey, Thing> old = cib(PropertyMatch.inWordsOf(after.topology(), before.topology()));
-        Map<ObjectKey, Thing> now = cib(after.topology());
+        Map<ObjectKey, Thing> old = cib(PropertyMatch.inWordsOf(after.topology(), InitialDefaults.sharedWith(after, before).topology()));
+        Map<ObjectKey, Thing> now = cib(InitialDefaults.sharedWith(before, after).topology());
         ConfigurationValues.twins(values(old), values(now)).forEach((one, other) -> {
             old.remove(one);
             now.remove(other);

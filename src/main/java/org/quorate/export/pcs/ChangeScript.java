@@ -17,6 +17,7 @@ import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
@@ -117,7 +118,8 @@ public final class ChangeScript {
     /// @param isOfCluster whether `before` comes from a cluster's files, and has only borrowed the hardware of `after`
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
             boolean isOfCluster, ExportOptions options) {
-        return new ChangeScript(before, after, changes, kept, isOfCluster, options).render();
+        return new ChangeScript(InitialDefaults.sharedWith(after, before), InitialDefaults.sharedWith(before, after), changes, kept,
+                isOfCluster, options).render();
     }
 
     /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
