@@ -22,15 +22,7 @@ if grep -q '^setup()' plain.bash; then (
     . ./plain.bash setup
 ) fi
 
-# The plain style is for machines that have the agents.
-(
-    pcs() {
-        local said
-        if said=$(command pcs "$@" 2>&1); then return; fi
-        if [[ $said == *'is not installed or does not provide valid metadata'* ]]; then command pcs --force "$@"; else echo "$*: $said"; return 1; fi
-    }
-    . ./plain.bash build formed.xml
-)
+bash plain.bash build formed.xml
 
 for present in new.xml exported.xml; do
     cp guarded.xml planned.xml

@@ -29,7 +29,7 @@ setup() {
 }
 
 build() {
-    rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; else pcs cluster cib before.xml; fi
+    rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; prepare_offline; else pcs cluster cib before.xml; fi
     cp before.xml new.xml
 
     # Properties and defaults
@@ -53,6 +53,7 @@ build() {
     # Constraints
     pcs -f new.xml constraint location add loc-web-guest1 web guest1 INFINITY
 
+    [[ -z ${1-} ]] || restore_agents
     crm_verify -VV -x new.xml || echo "Read these warnings before the push."
     declare -f build | cksum >built; echo "new.xml is ready; the cluster is unchanged."
 }
@@ -95,6 +96,47 @@ require_secrets() {
 }
 
 [[ ${1-} != setup && ${1-} != build ]] || require_secrets SECRET_BMC
+
+# prepare_offline: lets build use a CIB file on any computer. An empty CIB gets the cluster nodes.
+prepare_offline() {
+    allow_missing_agents
+    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text '<nodes>
+  <node id="1" uname="node1"/>
+  <node id="2" uname="node2"/>
+</nodes>'
+}
+
+# allow_missing_agents: repeats a command with --force if this computer lacks systemd or the agent.
+# A missing OCF agent gets a stand-in until restore_agents, because pcs cannot clone it even with --force.
+allow_missing_agents() {
+    MISSING_AGENTS=()
+    # shellcheck disable=SC2317  # build calls it
+    pcs() {
+        local answer status=0 words=("$@") name=5
+        answer=$(command pcs "$@" 2>&1) || status=$?
+        if ((status)) && [[ $answer == *'is not installed or does not provide valid metadata'* ]]; then
+            if [[ ${6-} == -- ]]; then name=6; fi
+            if [[ $4 == create ]]; then echo "Not installed here, so pcs cannot check it: ${words[name + 1]}" >&2; fi
+            if [[ $4 == create && ${words[name + 1]} == ocf:* ]]; then
+                MISSING_AGENTS+=("${words[name]}:${words[name + 1]}")
+                words[name + 1]=ocf:pacemaker:Stateful
+            fi
+            status=0
+            answer=$(command pcs --force "${words[@]}" 2>&1) && return || status=$?
+        fi
+        [[ -z $answer ]] || printf '%s\n' "$answer" >&2
+        return "$status"
+    }
+}
+
+restore_agents() {
+    local entry id provider type
+    for entry in "${MISSING_AGENTS[@]}"; do
+        IFS=: read -r id _ provider type < <(sed 's/&/\&amp;/g; s/</\&lt;/g; s/"/\&quot;/g' <<<"$entry")
+        CIB_file=new.xml cibadmin --modify -o resources \
+            --xml-text "<primitive id=\"$id\" provider=\"$provider\" type=\"$type\"/>"
+    done
+}
 
 case ${1-} in
     setup | build | push) "$@" ;;

@@ -65,6 +65,7 @@ class Plan:
         old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
         history.match_names(old, new)
         self.old, self.new = objects_in(old), objects_in(new)
+        self.is_first_build = all(element.tag == "template" for element in old.findall("resources/*"))
         # A remote or guest node has an entry only while it has attributes.
         for name in set(joining.nodes_in(old)) & set(joining.nodes_in(new)):
             for objects in (self.old, self.new):
@@ -84,7 +85,7 @@ class Plan:
             print("Nothing to do: the configuration is as designed.")
             return NO_CHANGE
         self.show_summary()
-        if not any(name.startswith("resource ") for name in self.old):
+        if self.is_first_build:
             return ONLY_ADDS
         if self.kinds["-"] or self.losing_values:
             return REMOVES

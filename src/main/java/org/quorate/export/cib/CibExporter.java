@@ -10,6 +10,7 @@ import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
@@ -42,7 +43,7 @@ public final class CibExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        CibElements cib = CibElements.valid(design, options);
+        CibElements cib = CibElements.valid(InitialDefaults.addedTo(design, options), options);
         List<LeftOut> leftOut = new ArrayList<>(cib.leftOut());
         List<ExportResult.Origin> origins = new ArrayList<>();
         String text = XmlText.of(cib.root(), (element, first, last) -> cib.origin().apply(element)

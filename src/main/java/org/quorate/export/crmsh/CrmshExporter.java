@@ -13,11 +13,14 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.Exporter;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
+import org.quorate.model.Cluster;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.NvSet;
 
 /// Writes the configuration as statements for `crm configure load`. What crmsh has no words for stands as XML, which it takes as well.
 ///
@@ -54,7 +57,8 @@ public final class CrmshExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        CibElements cib = CibElements.of(design, options);
+        Design deployed = InitialDefaults.addedTo(design, options);
+        CibElements cib = CibElements.of(InitialDefaults.areReplaced(design, options) ? replacingInitialSet(deployed) : deployed, options);
         List<LeftOut> leftOut = new ArrayList<>(cib.leftOut());
         Text text = new Text(new ArrayList<>(), new ArrayList<>());
         Set<String> missing = new HashSet<>();
@@ -84,6 +88,18 @@ public final class CrmshExporter implements Exporter {
         List<String> warnings = WatchdogTimeout.refusals(design.topology(), text.lines());
         return new ExportResult(String.join("\n", text.lines()), leftOut, text.origins(), warnings)
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
+    }
+
+    /// Loading replaces only a set with the same id. The set with which the distribution starts would otherwise override the design's.
+    private static Design replacingInitialSet(Design design) {
+        Cluster cluster = design.topology().cluster();
+        List<NvSet> sets = new ArrayList<>(cluster.resourceDefaults());
+        Optional<String> id = Optional.of(InitialDefaults.SET_ID);
+        if (sets.isEmpty() || sets.getFirst().id().isPresent() || sets.stream().map(NvSet::id).anyMatch(id::equals)) {
+            return design;
+        }
+        sets.set(0, sets.getFirst().withId(id));
+        return design.withTopology(design.topology().withCluster(cluster.withResourceDefaults(sets)));
     }
 
     private static void levels(XmlElement section, Text text, CibElements cib) {

@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Spelling;
@@ -11,7 +12,8 @@ import org.quorate.export.pcs.command.Step;
 /// The plain script's functions `build`, which works on a copy of the configuration, and `push`, which puts it in place.
 ///
 /// @param checks the commands that `push` runs before it changes anything
-record BuildText(List<Part> parts, Spelling spelling, List<String> checks) {
+/// @param replacesDefaults see [InitialDefaults#areReplaced]
+record BuildText(List<Part> parts, Spelling spelling, List<String> checks, boolean replacesDefaults) {
 
     private static final String WITHOUT_SBD = """
             if grep -q 'watchdog-timeout" value="[^0]' new.xml && ! grep -q '"have-watchdog" value="true"' before.xml; then
@@ -28,8 +30,11 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks) {
         text.lines("""
 
                 build() {
-                    rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; else pcs cluster cib before.xml; fi
+                    rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; prepare_offline; else pcs cluster cib before.xml; fi
                     cp before.xml new.xml""");
+        if (replacesDefaults) {
+            text.inside(withoutInitialSet("new.xml"));
+        }
         if (!inserts().isEmpty()) {
             text.line(INDENTATION + "new_xml() { CIB_file=new.xml cibadmin --modify --allow-create -o \"$1\" --xml-text \"$2\"; }");
         }
@@ -39,6 +44,7 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks) {
         text.parts(parts, spelling, INDENTATION);
         text.lines("""
 
+                    [[ -z ${1-} ]] || restore_agents
                     crm_verify -VV -x new.xml || echo "Read these warnings before the push."
                     declare -f build | cksum >built; echo "new.xml is ready; the cluster is unchanged."
                 }
@@ -56,6 +62,12 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks) {
                     echo "That command shows no plan. Disable new resources first, or they get only the default stop timeout."
                     pcs cluster cib-push new.xml diff-against=before.xml --wait=600
                 }""");
+    }
+
+    /// Deletes the set of [InitialDefaults] from a file, unless an administrator has added values to it.
+    static List<String> withoutInitialSet(String file) {
+        return List.of("# The defaults below replace the set with which this distribution starts. That set would override them.",
+                "CIB_file=%s cibadmin --delete --xpath '//rsc_defaults/*[@id=\"%s\"][count(*)=1]'".formatted(file, InitialDefaults.SET_ID));
     }
 
     private List<Step.Insert> inserts() {

@@ -8,6 +8,7 @@ import org.quorate.analysis.UnknownPlatform;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.NodeFencing;
 import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
@@ -41,7 +42,7 @@ public final class PcsExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        Adapted adapted = Adapted.of(design, options.target());
+        Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
         PcsVersion version = adapted.version();
         Topology exported = RunTime.without(adapted.design().topology());
         PcsPlan plan = plan(adapted.design(), version,
@@ -55,7 +56,7 @@ public final class PcsExporter implements Exporter {
         Optional<EmbeddedCib> embedded = embedsCib
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();
         ExportResult script = switch (options.style().orElse(GUARDED)) {
-            case PLAIN -> new PlainScript(plan, version, design.info(), options, refusals)
+            case PLAIN -> new PlainScript(plan, version, design, options, refusals)
                     .render(WatchdogNotice.unchecked(exported, options));
             case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded)
                     .render(WatchdogNotice.checked(exported, "--confirm-watchdog"));

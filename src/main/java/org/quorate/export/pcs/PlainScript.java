@@ -3,11 +3,16 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -15,8 +20,10 @@ import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
 
@@ -25,15 +32,17 @@ final class PlainScript {
     private final PcsPlan plan;
     private final PcsVersion version;
     private final Info info;
+    private final boolean replacesDefaults;
     private final ExportOptions options;
     private final List<String> refusals;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
 
-    PlainScript(PcsPlan plan, PcsVersion version, Info info, ExportOptions options, List<String> refusals) {
+    PlainScript(PcsPlan plan, PcsVersion version, Design design, ExportOptions options, List<String> refusals) {
         this.plan = plan;
         this.version = version;
-        this.info = info;
+        info = design.info();
+        replacesDefaults = InitialDefaults.areReplaced(design, options);
         this.options = options;
         this.refusals = refusals;
         spelling = Spelling.spelledOut(plan.secrets(), version);
@@ -42,8 +51,9 @@ final class PlainScript {
     ExportResult render(List<String> watchdogNotice) {
         head(watchdogNotice);
         plan.setup().ifPresent(this::setup);
-        new BuildText(parts(false), spelling, portChecks("require_port", false)).write(text);
+        new BuildText(parts(false), spelling, portChecks("require_port", false), replacesDefaults).write(text);
         checkFunctions();
+        offlineFunctions();
         text.lines("""
 
                 case ${1-} in
@@ -74,6 +84,21 @@ final class PlainScript {
             text.lines(String.join("\n",
                     spelling.command("[[ ${1-} != setup && ${1-} != build ]] || require_secrets", plan.secrets().names())));
         }
+    }
+
+    /// pcs refuses attributes and fencing levels of nodes that the CIB lacks.
+    private void offlineFunctions() {
+        List<XmlElement> nodes = plan.nodes().stream()
+                .map(node -> new XmlElement("node", new TreeMap<>(Map.of("id", node.id(), "uname", node.name())), List.of())).toList();
+        String xml = ShellQuoting.block(XmlText.of(new XmlElement("nodes", Map.of(), nodes)).strip());
+        text.lines("""
+
+                # prepare_offline: lets build use a CIB file on any computer. An empty CIB gets the cluster nodes.
+                prepare_offline() {
+                    allow_missing_agents
+                    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s
+                }""".formatted(xml));
+        ScriptSnippet.functions(text, "pcs/missing-agents.bash");
     }
 
     private void head(List<String> watchdogNotice) {

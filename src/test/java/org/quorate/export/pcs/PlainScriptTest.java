@@ -35,8 +35,8 @@ class PlainScriptTest {
         new ScriptRun(folder, script);
 
         String said = RealTool.require("bash").run(folder, "-c", """
-                pcs() { [[ $2 != cib ]] || echo "at the push" >"$3"; }; export -f pcs; export SECRET_BMC=x
-                echo earlier >earlier.xml; echo later >later.xml
+                echo '[ "$2" != cib ] || echo "at the push" >"$3"' >pcs; chmod +x pcs; export PATH=$PWD:$PATH SECRET_BMC=x
+                echo '<node />earlier' >earlier.xml; echo '<node />later' >later.xml
                 bash script.bash build earlier.xml; bash script.bash push; bash script.bash build later.xml
                 cat before.xml former-*.xml""").output();
 
@@ -93,6 +93,34 @@ class PlainScriptTest {
         assertThat(outcome.exit()).isEqualTo(2);
         assertThat(outcome.output()).contains("setup   creates the cluster", "build   builds new.xml", "push    applies new.xml");
         assertThat(folder.resolve("hacked")).doesNotExist();
+    }
+
+    @Test
+    void buildsFromAnEmptyCibOnAComputerWithoutTheAgents() throws IOException {
+        RealTool.require("pcs");
+        Design design = Designs.cluster().nodes(2).resource("timetable", "systemd:only-in-a-guest").operation("timetable", "monitor", "60s")
+                .resource("shop", "ocf:acme:absent").param("shop", "port", "80").clone("shop-clone", "shop")
+                .meta("shop-clone", "promotable", "true").attribute("node1", "room", "a").design();
+        Files.writeString(folder.resolve("empty.xml"), Comparison.withNodes(0));
+
+        Outcome outcome = new ScriptRun(folder, export(design)).run(Map.of(), "build", "empty.xml");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(outcome.error()).contains("Not installed here, so pcs cannot check it: ocf:acme:absent");
+        assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    @Test
+    void doesNotForceAnInstalledAgent() throws IOException {
+        RealTool.require("pcs");
+        Design design = Designs.cluster().nodes(2).resource("address", "ocf:heartbeat:IPaddr2").design();
+        Files.writeString(folder.resolve("cib.xml"), Comparison.withNodes(2));
+
+        Outcome outcome = new ScriptRun(folder, export(design)).run(Map.of(), "build", "cib.xml");
+
+        assertThat(outcome.exit()).isOne();
+        assertThat(outcome.error()).contains("Error: required resource option 'ip' is missing");
+        assertThat(folder.resolve("built")).doesNotExist();
     }
 
     /// Parameters, secrets within longer texts, a resource without a monitor, and XML with a secret where pcs has no words.

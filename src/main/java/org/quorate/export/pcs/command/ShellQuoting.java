@@ -39,7 +39,7 @@ public final class ShellQuoting {
     }
 
     /// One argument that may span lines, for text that was made here and not taken from a design (XML).
-    static String block(String text) {
+    public static String block(String text) {
         return text.lines().allMatch(line -> line.codePoints().noneMatch(ShellQuoting::isUnseen)) ? quoted(text) : word(text);
     }
 
