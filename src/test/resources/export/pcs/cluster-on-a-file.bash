@@ -1,5 +1,8 @@
 # Stand-ins for the commands that need a running cluster. The cluster is live.xml, and crm_simulate carries out its
 # transitions. The file "calls" lists the commands that would reach daemons or other hosts.
+# The file live.conf, if there is one, is the corosync.conf that pcs shows.
+#   STRANGER=HOST  pcs has not logged in to that host; the password is "right"
+#   PCSD_DOWN=NODE pcsd does not answer on that cluster node
 #   FROZEN=yes     Pacemaker does nothing
 #   UNSTABLE=yes   the wait after a push fails
 #   FENCED=NODE    the status after a push reports that the node was fenced
@@ -17,10 +20,16 @@ ln -sf /usr/bin/python3 bin/python3
 stand_in pcs <<'END'
 case "$1 $2" in
     -f*) exec pcs "$@" ;;
+    --corosync_conf*) [[ -s $2 ]] || exit 0; exec pcs "$@" ;;
+    'cluster corosync') cat "${CALLS%/*}/live.conf" 2>/dev/null; exit 0 ;;
+    'pcsd status')
+        [[ " ${*:3} " != *" ${STRANGER-?} "* && -z ${PCSD_DOWN-} ]] || { echo "  ${3-$PCSD_DOWN}: Offline"; exit 2; }
+        exec printf '  %s: Online\n' "${@:3}" ;;
+    '-u hacluster') read -r password; [[ $password == right ]] || { echo 'Error: Username and/or password is incorrect' >&2; exit 1; } ;;
     'cluster cib') exec cp "$CIB_file" "$3" ;;
 esac
 echo "pcs $*" >>"$CALLS"
-if [[ $2 == cib-push ]]; then exec pcs -f "$CIB_file" "$@"; fi
+if [[ $2 == cib-push || $2 == standby ]]; then exec pcs -f "$CIB_file" "$@"; fi
 END
 
 # crm_simulate records a remote or guest node as a cluster node.

@@ -19,7 +19,7 @@ import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.text.Names;
 
 /// What is dangerous on the way from one design to the other: the only fencing of a node goes, or quorum is lost in between. New
-/// nodes are no danger: the script starts each before it adds the next.
+/// nodes are no danger: the script starts each before it adds the next, or adds them all to a stopped cluster.
 public final class Hazards {
 
     private final Design before;

@@ -13,6 +13,7 @@ has_function() {
 }
 
 # if_stopped MESSAGE: precedes commands of the script that change the cluster.
+# shellcheck disable=SC2034  # on_exit reads CHANGED
 if_stopped() {
     CHANGED=$1
 }

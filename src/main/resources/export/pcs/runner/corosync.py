@@ -12,13 +12,16 @@ DERIVED = {
     "quorum device votes": ("", "pcs quorum device "),
     "quorum two_node": ("0", ("pcs cluster node ", "pcs quorum ")),
 }
+# "pcs quorum device add" removes these options. It needs a stopped cluster if one of the first group is on.
+EXCLUDED_BY_DEVICE = ("quorum auto_tie_breaker", "quorum last_man_standing", "quorum last_man_standing_window")
+DROPPED_BY_DEVICE = (" allow_downscale", " quorum_votes")
 # The first matching pattern applies. Its group is the name that pcs has for the option.
 COMMANDS = [
     (r"totem (cluster_name|transport)$", STOP, MANUAL),
     (r"totem knet_compression_(\w+)", LIVE, "pcs cluster config update compression "),
     (r"totem crypto_(\w+)", LIVE, "pcs cluster config update crypto "),
-    (r"totem (link_mode|knet_pmtud_interval)", LIVE, "pcs cluster config update transport "),
-    (r"totem (ip_version|netmtu)", STOP, "pcs cluster config update transport "),
+    (r"totem (knet_pmtud_interval)", LIVE, "pcs cluster config update transport "),
+    (r"totem (ip_version|link_mode|netmtu)", STOP, "pcs cluster config update transport "),
     (r"totem interface \d+ (?:knet_)?(\w+)", STOP, "pcs cluster link update %s options "),
     (r"totem (\w+)$", LIVE, "pcs cluster config update totem "),
     (r"quorum device net (\w+)", LIVE, "pcs quorum device update model "),
@@ -127,6 +130,10 @@ def is_device_option(key):
     return key.startswith("quorum device ")
 
 
+def is_on(options, key):
+    return options.get(key, "") not in ("", "0")
+
+
 def show_differences(present_file, written_file, add_device_command, *manual_assignments):
     """written_file is what pcs writes for the design; manual_assignments are the values that pcs cannot set."""
     present, written = read_conf(present_file), read_conf(written_file)
@@ -135,7 +142,10 @@ def show_differences(present_file, written_file, add_device_command, *manual_ass
     changes = list(membership_changes(take_addresses(present), take_addresses(wanted)))
     has_device, wants_device = [any(map(is_device_option, options)) for options in (present, wanted)]
     if wants_device and not has_device:
-        changes.append(Change(LIVE, add_device_command, "not there"))
+        needs_stop = any(is_on(present, key) for key in EXCLUDED_BY_DEVICE)
+        changes.append(Change(STOP if needs_stop else LIVE, add_device_command, "not there"))
+        removed = EXCLUDED_BY_DEVICE + DROPPED_BY_DEVICE
+        present = {key: value for key, value in present.items() if not key.endswith(removed)}
     if has_device and not wants_device:
         changes.append(Change(LIVE, "pcs quorum device remove", "there"))
     for key in sorted((set(present) | set(wanted)) - set(DERIVED)):

@@ -4,6 +4,11 @@ can_form() {
     declare -F form >/dev/null
 }
 
+check_qdevice_package() {
+    command -v corosync-qdevice-net-certutil >/dev/null ||
+        MISSING+=('corosync-qdevice is not installed here. Install it on every cluster node.')
+}
+
 check_hosts() {
     local index present
     if phase auth && [[ -n $FRESH$CHOSEN_PHASES ]] && ! is_authenticated "${HOSTS[@]}"; then NEEDS_AUTH=yes; fi
@@ -20,9 +25,7 @@ run 'pcs qdevice setup model net --enable --start' there.")
         if [[ -n $QNETD_HOST ]] && ! port_answers "$QNETD_HOST" 2224; then
             MISSING+=("pcsd of the qnetd host does not answer at $QNETD_HOST, port 2224. Start it there.")
         fi
-        if [[ -n $QNETD_HOST ]] && phase setup && ! command -v corosync-qdevice-net-certutil >/dev/null; then
-            MISSING+=('corosync-qdevice is not installed here. Install it on every cluster node.')
-        fi
+        if [[ -n $QNETD_HOST ]] && phase setup; then check_qdevice_package; fi
     elif phase setup; then
         present=$(sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' "$COROSYNC_CONF")
         [[ $present == "$CLUSTER" ]] ||

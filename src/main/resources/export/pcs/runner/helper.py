@@ -7,6 +7,7 @@ import completion
 import corosync
 import hosts
 import joining
+import membership
 import plan
 import prediction
 import reliance
@@ -53,6 +54,9 @@ COMMANDS = {
     "new-watchdogs": reliance.show_new,
     "watchdogs": watchdog.require,
     "other-watchdogs": watchdog.show_others,
+    "rehearse": membership.require_accepted,
+    "qnetd": membership.require_qnetd,
+    "empty-nodes": membership.require_empty,
     "corosync": corosync.show_differences,
     "inactive": status.require_inactive,
     "stopped": status.show_stopped,

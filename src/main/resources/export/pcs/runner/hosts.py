@@ -46,9 +46,9 @@ def ask_each(addresses, check):
     return [problem for problems in pcsd.in_parallel(ask, addresses) for problem in problems]
 
 
-def verdict(problems):
+def verdict(problems, title="The deployment would fail, because:"):
     lines = ["  - " + printable(problem) for problem in problems]
-    return "\n".join(["The deployment would fail, because:"] + lines) if lines else None
+    return "\n".join([title] + lines) if lines else None
 
 
 def missing_software(host, *services):
@@ -88,8 +88,8 @@ def watchdog_of(node):
     return devices.get(node) or devices.get("") or sbd.DEFAULTS["SBD_WATCHDOG_DEV"]
 
 
-def sbd_device_problems(session, watchdog):
-    answer = session.json("check_sbd", watchdog=watchdog, device_list=json.dumps(sbd_arguments("device")))
+def sbd_device_problems(session, watchdog, disks):
+    answer = session.json("check_sbd", watchdog=watchdog, device_list=json.dumps(disks))
     if watchdog and not (answer["watchdog"]["exist"] and answer["watchdog"].get("is_supported", True)):
         yield f"sbd finds no usable watchdog at {watchdog}. Load its driver, or correct the design."
     for disk in answer.get("device_list", []):
@@ -150,7 +150,8 @@ def require_formable(cib_file, local_conf, mode, qnetd_host, *names_and_addresse
         found += other_cluster(session) if is_forced else cluster_remains(host)
         if has_sbd and not found:
             # sbd opens each watchdog to list it, which can reset a host. --check must not risk that.
-            found += sbd_device_problems(session, "" if mode == "--check" else watchdog_of(name))
+            watchdog = "" if mode == "--check" else watchdog_of(name)
+            found += sbd_device_problems(session, watchdog, sbd_arguments("device"))
         return found
 
     problems = list(sbd_option_problems(cib_file))

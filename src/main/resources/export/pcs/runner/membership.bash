@@ -4,15 +4,71 @@
 untouched() {
     if [[ -n ${OVERWRITE-} ]]; then return; fi
     printf '%s\n' "${@:2}" >expected
-    if sed -n "s/^\s*$1:\s*//p" "$COROSYNC_CONF" | grep -vxFf expected >output; then
-        stop "$1 has the unexpected value $(<output). OVERWRITE=yes replaces it."
+    must sed -n "s/^\s*$1:\s*//p" "$COROSYNC_CONF"
+    if grep -vxFf expected output >unexpected; then
+        stop "$1 has the unexpected value $(<unexpected). OVERWRITE=yes replaces it."
     fi
 }
 
-# Succeeds if an operator has put the cluster into maintenance mode.
+# pcs sends corosync.conf to every cluster node, and stops half way if one does not answer.
+require_cluster_nodes() {
+    capture pcs pcsd status || stop "$(<output)
+pcs must reach all cluster nodes. Start pcsd on each, and log in with 'pcs host auth NODE'."
+}
+
+# log_in HOST [addr=ADDRESS]: gives pcs access to pcsd on a host, unless it has that. The password can also be piped in.
+log_in() {
+    local HACLUSTER_PASSWORD=${HACLUSTER_PASSWORD-}
+    if is_authenticated "$1"; then return; fi
+    say "Logging in to pcsd on $1 as hacluster." >&2
+    if [[ -z $HACLUSTER_PASSWORD && ! -t 0 ]]; then IFS='' read -r -t 10 HACLUSTER_PASSWORD || true; fi
+    read_secret HACLUSTER_PASSWORD
+    stop_if_missing
+    # The standard output is only the password prompt of pcs.
+    pcs -u hacluster -- host auth "$@" < <(printf '%s\n' "$HACLUSTER_PASSWORD") 2>output >/dev/null || stop "$(<output)
+Cannot log in to $1. Start pcsd there, open port 2224, and check the password of hacluster."
+}
+
+# require_qnetd HOST PORT: pcs fetches the certificates of the nodes from that host.
+require_qnetd() {
+    check_qdevice_package
+    stop_if_missing
+    log_in "$1"
+    show helper qnetd "$@"
+}
+
+# rehearse FUNCTION running|stopped: stops if pcs would refuse a command of the function in a cluster in that state.
+# pcs itself tries the commands that it can run on a copy of corosync.conf.
+# shellcheck disable=SC2317  # the function calls the inner one
+rehearse() {
+    must pcs cluster corosync
+    mv output present.conf
+    cp present.conf rehearsed.conf
+    (
+        pcs() {
+            printf '%s\0' "$@" '' >>commands
+            case "$*" in
+                *'cluster node '* | *'quorum device remove') must command pcs cluster cib before.xml ;;&
+                *'cluster node '* | *'cluster link '* | *'cluster start '*) ;;
+                *) must command pcs --corosync_conf rehearsed.conf "$@" ;;
+            esac
+        }
+        "$1"
+    )
+    show helper rehearse commands present.conf before.xml "$2"
+}
+
+# require_empty NODE...: waits until the resources have left nodes in standby.
+require_empty() {
+    wait_until_stable 'the nodes to be removed are in standby.'
+    must helper empty-nodes state.xml "$@"
+}
+
+# Succeeds if an operator has put the cluster into maintenance mode. Stops if that is unknown.
 is_in_maintenance() {
-    capture crm_attribute --type crm_config --name maintenance-mode --query --quiet &&
-        grep -qixE 'true|on|yes|y|1' output
+    capture crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false ||
+        stop "Cannot read whether the cluster is in maintenance mode: $(<output)"
+    grep -qixE 'true|on|yes|y|1' output
 }
 
 # Succeeds if a CIB has the rule that keeps new cluster nodes empty.

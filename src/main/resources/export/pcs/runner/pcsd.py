@@ -41,11 +41,17 @@ def known_hosts():
         return {}
 
 
+def destination(name):
+    """Returns the address and the port at which pcs reaches a host, or None."""
+    places = known_hosts().get(name, {}).get("dest_list")
+    return (places[0]["addr"], places[0]["port"]) if places else None
+
+
 class Session:
     """Uses the token of pcs, or else logs in with HACLUSTER_PASSWORD. The token of that login is not saved."""
 
-    def __init__(self, name, address):
-        self.address = address
+    def __init__(self, name, address, port=PORT):
+        self.address, self.port = address, port
         self.token = known_hosts().get(name, {}).get("token")
         if not self.token or self.send("check_auth", {"check_auth_only": 1})[0] != OK:
             self.log_in()
@@ -70,7 +76,7 @@ class Session:
         if self.token:
             headers["Cookie"] = "token=" + self.token
         try:
-            connection = http.client.HTTPSConnection(self.address, PORT, timeout=TIMEOUT, context=context)
+            connection = http.client.HTTPSConnection(self.address, self.port, timeout=TIMEOUT, context=context)
             connection.request("POST", "/remote/" + command, urllib.parse.urlencode(values), headers)
             with connection.getresponse() as response:
                 return response.status, response.read().decode("utf-8", "replace")

@@ -57,7 +57,7 @@ class JoiningNodeTest {
             assertThat(cluster.run("pine1", Map.of(), "bash", "/root/change.bash").output()).contains("first run 'pcs cluster destroy'");
             assertThat(cluster.run("pine2", Map.of(), "pcs", "cluster", "destroy").exit()).isZero();
 
-            assertThat(done(cluster, "echo hacluster | bash change.bash join; crm_resource --wait; stonith_admin --list pine2"))
+            assertThat(done(cluster, "bash change.bash join; crm_resource --wait; stonith_admin --list pine2"))
                     .contains("fence2");
             assertThat(cluster.status()).containsPattern("<node name=\"pine2\"[^>]* online=\"true\"[^>]* resources_running=\"0\"");
 

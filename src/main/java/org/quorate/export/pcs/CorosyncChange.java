@@ -13,12 +13,16 @@ import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
+import org.quorate.export.pcs.CorosyncCommands.DeviceSetup;
+import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Device;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
+import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.QuorumDevice;
 
 /// What lies between two designs in corosync.conf: its values, the quorum device, and the cluster nodes that come and go.
 public final class CorosyncChange {
@@ -35,23 +39,56 @@ public final class CorosyncChange {
     CorosyncChange(Design before, Design after, Optional<Setup> setup) {
         this.after = after;
         this.setup = setup;
-        commands = commands(before, after, setup.flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add")));
+        Facts old = Facts.of(before.topology());
+        Facts now = Facts.of(after.topology());
+        Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
+        Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
+        DeviceSetup device = new DeviceSetup(setup.flatMap(Setup::device).map(Device::command).orElse(List.of()),
+                setup.map(Setup::byHand).orElse(List.of()));
+        TieBreakerState tieBreaker = TieBreakerState.atStart(old, now);
+        boolean hasDevice = before.topology().quorumDevice().isPresent() || after.topology().quorumDevice().isPresent();
+        boolean isConfKnown = !have.isEmpty() && !want.isEmpty();
+        commands = isConfKnown ? new CorosyncCommands(have, want, device, tieBreaker)
+                : new CorosyncCommands(members(before, after), members(after, before), device,
+                        hasDevice ? TieBreakerState.WITHOUT_SBD : tieBreaker);
         // SBD settings are changed manually, so either delay can be in force.
-        start = new ClusterStart(
-                Math.max(Facts.of(before.topology()).sbd().startDelay(), Facts.of(after.topology()).sbd().startDelay()) / 1000);
+        start = new ClusterStart(Math.max(old.sbd().startDelay(), now.sbd().startDelay()) / 1000);
+    }
+
+    private static CorosyncChange of(Design before, Design after) {
+        Adapted later = Adapted.of(after, Optional.empty());
+        return new CorosyncChange(before, after, PcsPlanner.setup(later.design().topology(), later.version()));
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
     ///
     /// Source: pcs 0.11 lib/corosync/config_facade.py (`update_quorum_device`), lib/env.py (`_push_corosync_conf_live`)
     public static boolean restartsQuorumDevice(Design before, Design after) {
-        return commands(before, after, List.of()).commands().stream().anyMatch(command -> command.calls("quorum", "device", "update"));
+        return of(before, after).commands().stream().anyMatch(command -> command.calls("quorum", "device", "update"));
     }
 
     /// Changes of corosync.conf that a running cluster does not take, in words.
     public static List<String> outages(Design before, Design after) {
-        return commands(before, after, List.of()).commands().stream().filter(command -> !command.live())
-                .map(command -> "%s (now %s)".formatted(String.join(" ", command.words()), command.now())).toList();
+        return of(before, after).commands.reasonsToStop();
+    }
+
+    boolean joinsStopped() {
+        return commands.joinsStopped();
+    }
+
+    /// Whether the nodes change to an odd number, and corosync.conf is left with the tie breaker that pcs has set for an even one.
+    boolean leavesTieBreakerBehind() {
+        return commands.keepsTieBreakerOfPcs() && after.topology().all(ClusterNode.class).count() % 2 == 1;
+    }
+
+    /// The quorum device of the later design.
+    Optional<QuorumDevice> device() {
+        return after.topology().quorumDevice();
+    }
+
+    /// Whether a function of the script adds the quorum device.
+    boolean addsDevice(String function) {
+        return commandsOf(function).stream().anyMatch(command -> command.calls("quorum", "device", "add"));
     }
 
     List<Command> commands() {
@@ -106,13 +143,6 @@ public final class CorosyncChange {
             functions.add(pushFirst ? functions.size() : afterLive, STOPPED);
         }
         return functions;
-    }
-
-    private static CorosyncCommands commands(Design before, Design after, List<String> device) {
-        Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
-        Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        return have.isEmpty() || want.isEmpty() ? new CorosyncCommands(members(before, after), members(after, before), device)
-                : new CorosyncCommands(have, want, device);
     }
 
     /// Where a corosync.conf is not known, who comes and goes still is. A node without an address is reached by its name.

@@ -1,5 +1,6 @@
 package org.quorate.export.pcs;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,20 +27,47 @@ final class CorosyncCommands {
     /// What pcs refuses as options, and sets by itself in the course of other commands.
     private static final String TWO_NODE = "quorum two_node";
     private static final String VOTES = "quorum device votes";
+    private static final String DEVICE = "quorum device ";
+    private static final String TIE_BREAKER = "quorum " + TieBreakerState.OPTION;
+    /// `quorum device add` removes these, and needs a stopped cluster if one is on.
+    private static final List<String> EXCLUDED_BY_DEVICE =
+            List.of(TIE_BREAKER, "quorum last_man_standing", "quorum last_man_standing_window");
+    private static final String TIE_BREAKER_REASON = "%s. With watchdog-only SBD and an even number of cluster nodes, pcs requires "
+            + "auto_tie_breaker, which it sets only in a stopped cluster. A quorum device avoids this";
 
     private final Map<String, String> have;
     private final Map<String, String> want;
     private final List<Command> commands = new ArrayList<>();
     private final Map<String, List<String>> joining = new TreeMap<>();
+    private final List<String> leaving = new ArrayList<>();
+    private final DeviceSetup device;
+    /// follows the commands
+    private TieBreakerState tieBreaker;
+    private boolean joinsStopped;
+
+    /// How the wanted quorum device is added.
+    ///
+    /// @param command empty if pcs cannot add it
+    /// @param byHand  the values that the command lacks, each as `NAME=VALUE`
+    record DeviceSetup(List<String> command, List<String> byHand) {
+        boolean lacks(String name) {
+            return command.isEmpty() || byHand.stream().anyMatch(value -> value.startsWith(name + "="));
+        }
+    }
 
     /// A command.
     ///
     /// @param live  whether the cluster may run; else it has to be stopped first
     /// @param words behind `pcs`; for what pcs has no command for, what is to be done by hand
     /// @param now   what is there now
-    record Command(boolean live, boolean byHand, List<String> words, String now) {
+    /// @param reason why the cluster has to be stopped, if that is not obvious from the words
+    record Command(boolean live, boolean byHand, List<String> words, String now, Optional<String> reason) {
         Command {
             words = List.copyOf(words);
+        }
+
+        Command(boolean live, boolean byHand, List<String> words, String now) {
+            this(live, byHand, words, now, Optional.empty());
         }
 
         boolean calls(String... subcommand) {
@@ -62,8 +90,9 @@ final class CorosyncCommands {
     private static final List<Form> FORMS = List.of(Form.of("totem (cluster_name|transport)", true, ""),
             Form.of("totem knet_compression_(\\w+)", false, "cluster config update compression"),
             Form.of("totem crypto_(\\w+)", false, "cluster config update crypto"),
-            Form.of("totem (link_mode|knet_pmtud_interval)", false, "cluster config update transport"),
-            Form.of("totem (ip_version|netmtu)", true, "cluster config update transport"),
+            Form.of("totem (knet_pmtud_interval)", false, "cluster config update transport"),
+            // pcs changes link_mode in a running cluster, but Corosync reads it only at its start (3.1.9 exec/totemknet.c)
+            Form.of("totem (ip_version|link_mode|netmtu)", true, "cluster config update transport"),
             Form.of("totem interface \\d+ (?:knet_)?(\\w+)", true, "cluster link update %s options"),
             Form.of("totem (" + String.join("|", SetupWords.TOTEM) + ")", false, "cluster config update totem"),
             Form.of("quorum device net (\\w+)", false, "quorum device update model"),
@@ -76,23 +105,146 @@ final class CorosyncCommands {
     /// @param want   those of the wanted one
     /// @param device the command that adds the wanted quorum device
     CorosyncCommands(Map<String, String> have, Map<String, String> want, List<String> device) {
+        this(have, want, new DeviceSetup(device, List.of()), TieBreakerState.WITHOUT_SBD);
+    }
+
+    CorosyncCommands(Map<String, String> have, Map<String, String> want, DeviceSetup device, TieBreakerState atStart) {
         this.have = new TreeMap<>(have);
         this.want = new TreeMap<>(want);
+        this.device = device;
+        tieBreaker = atStart.turned(atStart.isOn() || isOn(have, TIE_BREAKER));
+        Map<String, Map<Integer, String>> old = addresses(this.have);
         Map<String, Map<Integer, String>> nodes = addresses(this.want);
-        nodesAndLinks(addresses(this.have), nodes);
         boolean had = hasDevice(have);
         boolean has = hasDevice(want);
-        if (had != has) {
-            commands.add(new Command(true, false, has ? device : List.of("quorum", "device", "remove"), has ? "not there" : "there"));
+        findMembers(old, nodes);
+        int staying = old.size() - leaving.size();
+        boolean addsDevice = has && !had && !device.command().isEmpty();
+        // With its device, a cluster with SBD lets nodes go while it runs.
+        boolean addsDeviceFirst = addsDevice && tieBreaker.countsNodes(false);
+        if (addsDeviceFirst) {
+            addDevice();
         }
-        Set<String> names = new TreeSet<>(this.have.keySet());
-        names.addAll(this.want.keySet());
-        names.removeIf(name -> Objects.equals(this.have.get(name), this.want.get(name)) || had != has && name.startsWith("quorum device "));
-        names.removeAll(Set.of(TWO_NODE, VOTES));
-        names.forEach(this::value);
-        boolean two = PcsDefaults.twoNode(nodes.size(), Map.of("auto_tie_breaker", want.getOrDefault("quorum auto_tie_breaker", "0")), has);
+        removeNodes(staying, had || addsDeviceFirst && commands.getLast().live());
+        links(old, nodes);
+        if (addsDevice && !addsDeviceFirst) {
+            addDevice();
+        } else if (had && !has) {
+            removeDevice(staying);
+        }
+        planJoining(staying, has && (had || addsDevice));
+        values(had, has);
         derived(VOTES, "", runs("quorum", "device"), "ffsplit".equals(want.get("quorum device net algorithm")) ? "1" : "");
-        derived(TWO_NODE, "0", !joining.isEmpty() || runs("cluster", "node") || runs("quorum"), two ? "1" : "0");
+        // The tie breaker that pcs has set displaces two_node.
+        if (!tieBreaker.isOn() || isOn(want, TIE_BREAKER)) {
+            boolean two = PcsDefaults.twoNode(nodes.size(), Map.of(TieBreakerState.OPTION, want.getOrDefault(TIE_BREAKER, "0")), has);
+            derived(TWO_NODE, "0", !joining.isEmpty() || runs("cluster", "node") || runs("quorum"), two ? "1" : "0");
+        }
+    }
+
+    private static boolean isOn(Map<String, String> conf, String name) {
+        return !Set.of("", "0").contains(conf.getOrDefault(name, ""));
+    }
+
+    /// Source: pcs 0.11.5 lib/corosync/config_facade.py (`add_quorum_device`)
+    private void addDevice() {
+        List<String> excluded = EXCLUDED_BY_DEVICE.stream().filter(name -> name.equals(TIE_BREAKER) ? tieBreaker.isOn() : isOn(have, name))
+                .map(CorosyncCommands::own).toList();
+        String reason = "the quorum device replaces %s, which pcs removes only in a stopped cluster".formatted(String.join(", ", excluded));
+        commands.add(new Command(excluded.isEmpty(), false, device.command(), "not there", Optional.of(reason)));
+        have.keySet().removeIf(
+                name -> EXCLUDED_BY_DEVICE.contains(name) || name.equals("quorum allow_downscale") || name.endsWith(" quorum_votes"));
+        tieBreaker = tieBreaker.turned(false);
+    }
+
+    private void removeDevice(int nodes) {
+        List<String> words = List.of("quorum", "device", "remove");
+        if (tieBreaker.countsNodes(false) && nodes % 2 == 0) {
+            stopForTieBreaker(words, "the quorum device is removed from %d nodes".formatted(nodes));
+            setByPcs();
+        } else {
+            live(words, "there");
+        }
+    }
+
+    /// Nodes that would leave an even number behind on the way go with one command, which a running cluster takes if it keeps quorum.
+    private void removeNodes(int staying, boolean hasDevice) {
+        if (leaving.isEmpty() || !tieBreaker.countsNodes(hasDevice)) {
+            leaving.forEach(name -> live(List.of("cluster", "node", "remove", name), "there"));
+            return;
+        }
+        List<String> words = Stream.concat(Stream.of("cluster", "node", "remove"), leaving.stream()).toList();
+        if (staying % 2 == 0) {
+            stopForTieBreaker(words, "%d nodes remain without %s".formatted(staying, String.join(", ", leaving)));
+            setByPcs();
+        } else if (staying > leaving.size()) {
+            live(words, "there");
+        } else {
+            stopForTieBreaker(words, "%s cannot leave together without a loss of quorum".formatted(String.join(", ", leaving)));
+        }
+    }
+
+    private void stopForTieBreaker(List<String> words, String cause) {
+        commands.add(new Command(false, false, words, "there", Optional.of(TIE_BREAKER_REASON.formatted(cause))));
+    }
+
+    private void setByPcs() {
+        tieBreaker = tieBreaker.turned(true);
+        // No later command has to set it, and none may remove it.
+        have.remove(TIE_BREAKER);
+        Optional.ofNullable(want.get(TIE_BREAKER)).ifPresent(value -> have.put(TIE_BREAKER, value));
+    }
+
+    /// pcs adds one node at a time. Setting the tie breaker beforehand is no way out: Corosync reads it at its start, and ignores it if
+    /// the number of nodes is odd then.
+    private void planJoining(int staying, boolean hasDevice) {
+        if (isOn(have, TIE_BREAKER) && !isOn(want, TIE_BREAKER)) {
+            tieBreaker = tieBreaker.turned(false);
+        }
+        boolean passesEvenNumber = joining.size() > 1 || joining.size() == 1 && staying % 2 == 1;
+        joinsStopped = passesEvenNumber && tieBreaker.countsNodes(hasDevice);
+        if (joinsStopped) {
+            setByPcs();
+        }
+    }
+
+    private void values(boolean hadDevice, boolean hasDevice) {
+        Set<String> names = new TreeSet<>(have.keySet());
+        names.addAll(want.keySet());
+        names.removeAll(Set.of(TWO_NODE, VOTES));
+        names.removeIf(name -> Objects.equals(have.get(name), want.get(name)));
+        for (String name : names) {
+            if (hadDevice == hasDevice || !name.startsWith(DEVICE)) {
+                value(name);
+            } else if (hasDevice && device.lacks(name)) {
+                commands.add(new Command(false, true, List.of(name + "=" + want.get(name)), "not set"));
+            }
+        }
+    }
+
+    /// Why the cluster must be stopped on all nodes, once for each stop that a command or the new nodes need.
+    List<String> reasonsToStop() {
+        List<String> reasons = new ArrayList<>();
+        for (Command command : commands()) {
+            if (!command.live()) {
+                reasons.add(command.reason().orElse("%s (now %s)".formatted(String.join(" ", command.words()), command.now())));
+            }
+        }
+        if (joinsStopped) {
+            String names = String.join(", ", joining.keySet());
+            reasons.add(TIE_BREAKER_REASON.formatted(names + (joining.size() == 1 ? " joins" : " join, one at a time")));
+        }
+        return reasons;
+    }
+
+    /// Whether the new nodes can be added only while the cluster is stopped.
+    boolean joinsStopped() {
+        return joinsStopped;
+    }
+
+    /// Whether corosync.conf ends with a tie breaker that pcs has set, and that the wanted file lacks.
+    boolean keepsTieBreakerOfPcs() {
+        return tieBreaker.isOn() && !isOn(want, TIE_BREAKER) && !hasDevice(want);
     }
 
     /// The options that differ, by their own names as lines of the file have them, with all values that the two give to that name.
@@ -133,7 +285,7 @@ final class CorosyncCommands {
     }
 
     private static boolean hasDevice(Map<String, String> conf) {
-        return conf.keySet().stream().anyMatch(name -> name.startsWith("quorum device "));
+        return conf.keySet().stream().anyMatch(name -> name.startsWith(DEVICE));
     }
 
     /// Those that a running cluster takes come first.
@@ -170,12 +322,10 @@ final class CorosyncCommands {
         return nodes;
     }
 
-    private void nodesAndLinks(Map<String, Map<Integer, String>> old, Map<String, Map<Integer, String>> now) {
-        Set<String> both = new TreeSet<>(now.keySet());
-        both.retainAll(old.keySet());
-        // who goes frees its addresses for who joins: a renamed node is both
-        old.keySet().stream().filter(name -> !both.contains(name))
-                .forEach(name -> live(List.of("cluster", "node", "remove", name), "there"));
+    /// Who goes frees its addresses for who joins: a renamed node is both.
+    private void findMembers(Map<String, Map<Integer, String>> old, Map<String, Map<Integer, String>> now) {
+        Set<String> both = Sets.intersection(old.keySet(), now.keySet());
+        old.keySet().stream().filter(name -> !both.contains(name)).forEach(leaving::add);
         now.forEach((name, addresses) -> {
             if (!both.contains(name)) {
                 joining.put(name, List.copyOf(addresses.values()));
@@ -185,6 +335,10 @@ final class CorosyncCommands {
         Stream.of(have, want).forEach(conf -> conf.keySet()
                 .removeIf(name -> name.startsWith("node ") && name.endsWith(" nodeid")
                         && !both.contains(name.substring(5, name.length() - 7))));
+    }
+
+    private void links(Map<String, Map<Integer, String>> old, Map<String, Map<Integer, String>> now) {
+        Set<String> both = Sets.intersection(old.keySet(), now.keySet());
         Set<Integer> links = new TreeSet<>();
         both.forEach(name -> Stream.of(old, now).forEach(side -> links.addAll(side.getOrDefault(name, Map.of()).keySet())));
         links.forEach(link -> link(link, addresses(old, both, link), addresses(now, both, link)));
@@ -207,7 +361,10 @@ final class CorosyncCommands {
         }
         String link = Integer.toString(number);
         if (old.isEmpty()) {
-            live(Stream.concat(Stream.of("cluster", "link", "add"), wanted.stream()).toList(), "not there");
+            // A link needs an address for each node, so it waits for the nodes that leave in a stopped cluster.
+            boolean isLive = commands.stream().noneMatch(command -> command.calls("cluster", "node") && !command.live());
+            List<String> words = Stream.concat(Stream.of("cluster", "link", "add"), wanted.stream()).toList();
+            commands.add(new Command(isLive, false, words, "not there"));
         } else if (now.isEmpty()) {
             live(List.of("cluster", "link", "remove", link), "there");
         } else {

@@ -5,69 +5,142 @@ import static org.quorate.export.pcs.CorosyncChange.LIVE;
 import static org.quorate.export.pcs.CorosyncChange.STOPPED;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
+import org.quorate.model.QuorumDevice;
 
-/// Writes the functions `corosync` and `outage` of a change script.
+/// Writes the functions `corosync` and `outage` of a change script, and what they share with `join`.
+///
+/// The pcs commands of each stand in a function of their own, so that the runner can rehearse them before the first change.
 record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     static final Map<String, String> PURPOSES = Map.of(LIVE, "changes corosync.conf while the cluster runs",
             STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
             JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push");
 
+    private static final String QNETD_PORT = "5403";
+
     /// For the header, below the list of functions.
     void writeNotices() {
-        if (!change.joining().isEmpty()) {
-            text.lines("#\n#   " + FormingText.DEFAULT_CLUSTER_NOTICE);
+        if (change.joinsStopped()) {
+            text.paragraph(List.of("join stops the cluster on all nodes, because watchdog-only SBD needs auto_tie_breaker for an even "
+                    + "number of nodes."));
         }
+        text.list("Prepare the hosts first:", preparation());
+        if (change.leavesTieBreakerBehind() && !change.joinsStopped()) {
+            text.paragraph(List.of("pcs leaves auto_tie_breaker in corosync.conf, although an odd number of nodes does not need it.",
+                    "When the cluster is next stopped, run:  pcs quorum update auto_tie_breaker="));
+        }
+    }
+
+    private List<String> preparation() {
+        List<String> steps = new ArrayList<>();
+        List<String> hosts = new ArrayList<>(change.joining().keySet());
+        boolean addsDevice = change.addsDevice(LIVE) || change.addsDevice(STOPPED);
+        if (!hosts.isEmpty()) {
+            String packages = "pacemaker, corosync, pcs" + (change.sbd().isPresent() ? ", sbd" : "")
+                    + (change.device().isPresent() ? ", corosync-qdevice" : "");
+            steps.add("On %s, install %s and the agents. Start pcsd, and open the cluster's ports."
+                    .formatted(String.join(", ", hosts), packages));
+            steps.add(FormingText.DEFAULT_CLUSTER_NOTICE);
+        }
+        if (addsDevice) {
+            steps.add("On every cluster node, install corosync-qdevice.");
+            steps.add("On %s, install corosync-qnetd and pcs. Start pcsd, and open the TCP ports 2224 and %s."
+                    .formatted(qnetdHost().orElseThrow(), qnetdPort()));
+            steps.add("Unless qnetd already runs there, run:  pcs qdevice setup model net --enable --start");
+        }
+        if (addsDevice || !hosts.isEmpty()) {
+            qnetdHost().ifPresent(hosts::add);
+            steps.add("On %s, set the password of hacluster. The script reads it from HACLUSTER_PASSWORD, or asks for it."
+                    .formatted(String.join(", ", hosts)));
+            steps.add("The host script checks the hosts:  quorate export DESIGN --format hosts");
+        }
+        return steps;
+    }
+
+    private Optional<String> qnetdHost() {
+        return change.device().flatMap(QuorumDevice::host);
+    }
+
+    private String qnetdPort() {
+        return change.device().map(device -> device.net().get("port")).orElse(QNETD_PORT);
     }
 
     void write() {
-        function(LIVE, change.commandsOf(LIVE).stream().map(Command::words).toList());
-        outage(change.commandsOf(STOPPED));
-    }
-
-    private void function(String name, List<List<String>> commands) {
-        if (!commands.isEmpty()) {
-            text.lines("\n" + name + "() {");
-            refuseValuesByHand();
+        if (!change.commandsOf(LIVE).isEmpty()) {
+            begin(LIVE);
             ifStopped("Not finished. The commands before the failed one have taken effect.");
-            commands.forEach(words -> text.inside(spelling.command("pcs", Spelling.guarded(words))));
+            text.inside(List.of(commandsOf(LIVE)));
+            text.line("}");
+        }
+        if (!change.commandsOf(STOPPED).isEmpty()) {
+            begin(STOPPED);
+            whileStopped(STOPPED, leavingWhileStopped());
             text.line("}");
         }
     }
 
-    private void ifStopped(String message) {
+    /// The name of the function that has the pcs commands of another.
+    static String commandsOf(String function) {
+        return function + "_commands";
+    }
+
+    /// Writes the commands of a function, and the function itself up to its first change.
+    private void begin(String function) {
+        text.function(commandsOf(function), () -> change.commandsOf(function)
+                .forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words())))));
+        text.lines("\n" + function + "() {");
+        change.options().forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
+        checks(function, change.addsDevice(function), function.equals(STOPPED));
+    }
+
+    /// @param needsQnetd whether pcs fetches certificates from the qnetd host
+    /// @param isStopped  whether the commands meet a stopped cluster
+    void checks(String function, boolean needsQnetd, boolean isStopped) {
+        text.inside(List.of("require_cluster_nodes"));
+        qnetdHost().filter(_ -> needsQnetd).ifPresent(host -> text.inside(spelling.command("require_qnetd", List.of(host, qnetdPort()))));
+        text.inside(List.of("rehearse %s %s".formatted(commandsOf(function), isStopped ? "stopped" : "running")));
+    }
+
+    private List<String> leavingWhileStopped() {
+        return change.commandsOf(STOPPED).stream().filter(command -> command.calls("cluster", "node", "remove"))
+                .flatMap(command -> command.words().stream().skip(3)).toList();
+    }
+
+    void ifStopped(String message) {
         text.line(INDENTATION + "if_stopped " + ShellQuoting.word(message));
     }
 
-    private void refuseValuesByHand() {
-        change.options().forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
-    }
-
-    private void outage(List<Command> commands) {
-        if (!commands.isEmpty()) {
-            text.lines("\n" + STOPPED + "() {");
-            refuseValuesByHand();
-            boolean staysInMaintenance = change.staysInMaintenance();
-            String endMaintenance = "pcs property set maintenance-mode=";
-            String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();
-            ifStopped(restart + (staysInMaintenance ? "" : "; " + endMaintenance));
-            if (!staysInMaintenance) {
-                text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
-                text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");
-            }
-            text.inside(List.of("pcs property set maintenance-mode=true", "pcs cluster stop --all"));
-            commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));
-            text.line(INDENTATION + change.start().allNodes());
-            if (!staysInMaintenance) {
-                text.line(INDENTATION + "if [[ $found ]]; then echo 'The cluster stays in maintenance mode, as before.'; return; fi");
-                text.line(INDENTATION + endMaintenance);
-            }
-            text.line("}");
+    /// Runs the commands of a function in a stopped cluster. Maintenance mode keeps the resources running.
+    ///
+    /// @param leaving the nodes that the commands remove. Their resources move first, or they would later run twice.
+    void whileStopped(String function, List<String> leaving) {
+        String endMaintenance = "pcs property set maintenance-mode=";
+        String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();
+        if (!change.staysInMaintenance()) {
+            text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
+        }
+        if (!leaving.isEmpty()) {
+            ifStopped("Not finished. The nodes to be removed may be in standby. corosync.conf is unchanged.");
+            text.inside(spelling.command("pcs", Stream.concat(Stream.of("node", "standby"), leaving.stream()).toList(), List.of()));
+            text.inside(spelling.command("require_empty", leaving));
+        }
+        ifStopped(restart + (change.staysInMaintenance() ? "" : "; " + endMaintenance));
+        if (!change.staysInMaintenance()) {
+            text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");
+        }
+        text.inside(List.of("pcs property set maintenance-mode=true", "pcs cluster stop --all", commandsOf(function),
+                change.start().allNodes()));
+        if (!change.staysInMaintenance()) {
+            text.line(INDENTATION + "if [[ $found ]]; then echo 'The cluster stays in maintenance mode, as before.'; else "
+                    + endMaintenance + "; fi");
         }
     }
 }

@@ -16,10 +16,7 @@ record FormingText(Setup setup, Spelling spelling) {
 
     /// @param more arguments for further hosts
     List<String> auth(List<String> more) {
-        return auth(spelling, Stream.concat(setup.auth().stream(), more.stream()).toList());
-    }
-
-    static List<String> auth(Spelling spelling, List<String> hosts) {
+        List<String> hosts = Stream.concat(setup.auth().stream(), more.stream()).toList();
         return Spelling.looksLikeOption(hosts)
                 ? spelling.command("pcs -u hacluster --", Stream.concat(Stream.of("host", "auth"), hosts.stream()).toList())
                 : spelling.command("pcs host auth -u hacluster", hosts);

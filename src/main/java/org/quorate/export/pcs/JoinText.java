@@ -1,5 +1,6 @@
 package org.quorate.export.pcs;
 
+import static org.quorate.export.pcs.CorosyncChange.JOIN;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
@@ -36,19 +37,37 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
     void write(ScriptText text) {
         text.lines("\nfor_joining() {");
         text.parts(parts, spelling, INDENTATION);
-        text.lines("""
-                }
+        text.line("}");
+        text.function(CorosyncText.commandsOf(JOIN), () -> writeCommands(text));
+        CorosyncText corosync = new CorosyncText(change, text, spelling);
+        text.lines("\n" + JOIN + "() {");
+        change.joining().forEach((name, addresses) -> text.inside(spelling.command("log_in", List.of(name, "addr=" + addresses
+                .getFirst()))));
+        corosync.checks(JOIN, true, change.joinsStopped());
+        text.line(INDENTATION + "prepare_for_joining");
+        if (change.joinsStopped()) {
+            corosync.whileStopped(JOIN, List.of());
+        } else {
+            corosync.ifStopped("Stopped while nodes were joining. Add the missing ones with the pcs commands of join_commands.");
+            text.line(INDENTATION + CorosyncText.commandsOf(JOIN));
+        }
+        text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
+    }
 
-                join() {
-                    prepare_for_joining
-                    if_stopped 'Stopped while nodes were joining. Add the missing ones with the pcs commands of the join function.'""");
+    private void writeCommands(ScriptText text) {
+        if (change.joinsStopped()) {
+            text.line(INDENTATION
+                    + "# pcs needs --force, because it cannot read the CIB of a stopped cluster. join checks the hosts first.");
+        }
         change.joining().forEach((name, addresses) -> {
             List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
-            text.inside(FormingText.auth(spelling, List.of(name, all.getFirst())));
             List<String> add = Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList();
-            text.inside(change.start().newNode(name, add, spelling));
+            text.inside(change.joinsStopped() ? spelling.command("pcs", add, List.of("--enable", "--force"))
+                    : change.start().newNode(name, add, spelling));
         });
-        text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
+        if (change.joinsStopped() && change.leavesTieBreakerBehind()) {
+            text.line(INDENTATION + "pcs quorum update auto_tie_breaker=");
+        }
     }
 
     /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.

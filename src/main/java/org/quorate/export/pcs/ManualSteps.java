@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.agents.SecretParameters;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
+import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.HardwareMatch;
@@ -24,11 +26,15 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 
 /// The work that a change script leaves to the administrator, in an order that fences nothing.
 final class ManualSteps {
 
     private static final String RESTART = "Stop and start the cluster on all nodes: pcs cluster stop --all; pcs cluster start --all";
+    private static final String START_WITH_SBD = "Start the cluster with SBD: pcs cluster start --all";
+    private static final String STOP_FOR_TIE_BREAKER =
+            "Stop the cluster on all nodes, so that pcs can set auto_tie_breaker in the next step: pcs cluster stop --all";
 
     private final Facts before;
     private final Facts after;
@@ -48,7 +54,8 @@ final class ManualSteps {
         HardwareSteps hardware = new HardwareSteps(this.before, this.after, match, addresses);
         // Each group needs those before it, so removals take the opposite order.
         List<List<ManualStep>> groups = List.of(hardware.objects(), hardware.changes(), addresses.all(), joiningNodes(), corosyncKey(),
-                ofRemoteNodes, sbd(changes), corosyncConf(changes), FenceAddressSteps.between(this.before, this.after, match));
+                ofRemoteNodes, sbd(changes), corosyncConf(changes), FenceAddressSteps.between(this.before,
+                        this.after, match));
         steps.addAll(at(Moment.BEFORE, groups.stream().flatMap(List::stream).toList()));
         steps.addAll(at(Moment.AFTER, groups.reversed().stream().flatMap(List::stream).toList()));
     }
@@ -91,12 +98,18 @@ final class ManualSteps {
     }
 
     private List<ManualStep> corosyncKey() {
-        if (Encryption.of(before.topology()).needsKey() || !Encryption.of(after.topology()).needsKey()) {
+        if (needsKey(before.topology()) || !needsKey(after.topology())) {
             return List.of();
         }
         String file = after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey");
         return List.of(ManualStep.before("Check that every node has the same " + file
                 + " (corosync-keygen creates one). Corosync now needs a key and does not start without it."));
+    }
+
+    /// A design that says nothing about encryption has the default of pcs, which encrypts knet.
+    private static boolean needsKey(Topology topology) {
+        Encryption encryption = Encryption.of(topology);
+        return encryption.isSaid() ? encryption.needsKey() : ClusterSoftware.of(topology).exportedTransport().equals(PcsDefaults.TRANSPORT);
     }
 
     /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so SBD comes before the push and goes after it.
@@ -113,8 +126,9 @@ final class ManualSteps {
         } else {
             List<String> enable = corosync.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
             texts.addAll(newDisks());
-            texts.add(enabling(change) + ": pcs " + ShellQuoting.words(enable));
-            texts.add(RESTART);
+            String enabling = enabling(change) + ": pcs " + ShellQuoting.words(enable);
+            texts.addAll(TieBreakerState.isSetByEnablingSbd(before, after) ? List.of(STOP_FOR_TIE_BREAKER, enabling, START_WITH_SBD)
+                    : List.of(enabling, RESTART));
             restoreWait().ifPresent(texts::add);
         }
         Moment moment = isRemoved ? Moment.AFTER : Moment.BEFORE;

@@ -43,11 +43,13 @@ class CorosyncCommandsTest {
                 Designs.cluster().named("lab").nodes(2).links(2),
                 Designs.cluster().named("lab").nodes(3).links(1), Designs.cluster().named("lab").nodes(3).links(3),
                 cluster().addresses("node2", "10.9.9.9", "10.1.0.2"),
+                cluster().totem("link_mode", "active"),
                 cluster().qdevice("ffsplit"), cluster().named("other").transport("udpu"));
         for (Designs other : others) {
             assertSame(conf(cluster()), conf(other));
             assertSame(conf(other), conf(cluster()));
         }
+        assertSame(conf(cluster().quorum("last_man_standing", "1").votes("node2", 2)), conf(cluster().qdevice("ffsplit")));
         assertSame(conf(cluster().qdevice("ffsplit")), conf(cluster().qdevice("lms")));
     }
 
