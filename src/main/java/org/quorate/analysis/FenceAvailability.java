@@ -242,10 +242,11 @@ public final class FenceAvailability {
                 }
             }
             if (!use.executors().isEmpty() && executor(use, target, executors, outage, itself, Map.of()).isEmpty()) {
-                List<Node> eligible = executors.stream()
-                        .filter(node -> use.executors().contains(node) && (itself || !node.equals(target)) && outage.works(node)).toList();
+                List<Node> remaining = executors.stream().filter(node -> (itself || !node.equals(target)) && outage.works(node)).toList();
+                List<Node> eligible = remaining.stream().filter(use.executors()::contains).toList();
                 return fencing.device(use.device()).flatMap(device -> routes.failure(device, target, eligible, outage, placement))
-                        .or(() -> Optional.of(FenceFailure.of(Kind.NO_EXECUTOR, use.device())));
+                        .or(() -> Optional.of(eligible.isEmpty() && !remaining.isEmpty() ? FenceFailure.banned(use.device(), remaining)
+                                : FenceFailure.of(Kind.NO_EXECUTOR, use.device())));
             }
         }
         return Optional.empty();

@@ -2,6 +2,7 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
@@ -34,6 +35,10 @@ public sealed interface FenceFailure {
             List<String> parts = cutBy();
             if (kind == Kind.NO_PATH) {
                 return kind.text.formatted(names.getFirst(), Names.listed(parts));
+            }
+            if (kind == Kind.NO_EXECUTOR && names.size() > 1) {
+                return "location constraints ban %s from all remaining nodes: %s".formatted(names.getFirst(),
+                        Names.listed(names.subList(1, names.size()), 4));
             }
             String cause = parts.isEmpty() ? ""
                     : " because %s %s down".formatted(Names.listed(parts), Count.form(parts.size(), "is", "are"));
@@ -76,6 +81,11 @@ public sealed interface FenceFailure {
 
     static FenceFailure of(Kind kind, String... names) {
         return new Now(kind, List.of(names));
+    }
+
+    /// @param nodes all that remain to fence the target
+    static FenceFailure banned(String device, List<Node> nodes) {
+        return new Now(Kind.NO_EXECUTOR, Stream.concat(Stream.of(device), nodes.stream().map(Node::name)).toList());
     }
 
     /// That of the first reason for which a verdict is that it cannot work; empty: it can.

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Gap;
+import org.quorate.designfile.DesignText;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Network;
@@ -20,8 +21,10 @@ import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Sweeps and goals count what Pacemaker does if fencing fails.
 class FailedFencingTest {
@@ -97,8 +100,36 @@ class FailedFencingTest {
         Outcome usual = Play.on(designs).then("edge");
         Outcome sooner = Play.on(designs.property("cluster-recheck-interval", "90s")).then("edge");
 
-        assertThat(downtimeOfApp(sooner)).isBetween(90L, 150L);
+        assertThat(downtimeOfApp(sooner)).isBetween(90L + 60, 150L + 60);
         assertThat(downtimeOfApp(usual) - downtimeOfApp(sooner)).isEqualTo(900 - 90);
+    }
+
+    /// Pacemaker 2.1.5 gave up reconnecting after 91 s, and recovered the resource after 991 s.
+    @Test
+    void theRecheckIntervalBeginsAfterTheLastAttemptToReconnect() throws Exception {
+        Path foundry = Path.of("src/test/resources/cases/fencing/foundry.yaml");
+        Outcome outcome = play(foundry, "fail:fou-edge");
+
+        Downtime downtime = outcome.downtimes().get("ledger");
+        assertThat(downtime.seconds()).isEqualTo(988);
+        assertThat(Downtime.toSeconds(downtime.worst())).isEqualTo(1014);
+    }
+
+    @Test
+    void aDeviceThatIsBannedFromTheRemainingNodesIsNotCalledUnreachable() throws Exception {
+        Outcome outcome = play(Path.of("src/test/resources/cases/fencing/loom.yaml"), "fail:loo1", "fail:loo-edge");
+
+        assertThat(outcome.fenced()).filteredOn(fencing -> !fencing.possible()).flatMap(FencingOutcome::attempts).singleElement()
+                .satisfies(attempt -> {
+                    assertThat(attempt.reason().text())
+                            .isEqualTo("location constraints ban bmc-edge from all remaining nodes: loo2 and loo3");
+                    assertThat(attempt.reason().word()).isEqualTo("no-executor");
+                });
+    }
+
+    private static Outcome play(Path design, String... words) throws Exception {
+        WhatIf whatIf = Play.engine(DesignText.parse("design", Files.readString(design)).design());
+        return whatIf.next(whatIf.running(), events(whatIf, words));
     }
 
     private static long downtimeOfApp(Outcome outcome) {

@@ -17,6 +17,7 @@ import org.quorate.simulate.schedule.RecheckInterval;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.placement.AbsentRemote;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -37,6 +38,8 @@ final class ReconnectionWaits {
     private final Map<String, Wait> waits = new LinkedHashMap<>();
     /// By unfenced remote node, the wait of its resources.
     private final Map<String, Wait> rechecks = new LinkedHashMap<>();
+    /// By unfenced remote node, the attempts to reconnect that precede that wait.
+    private final Map<String, Wait> attempts = new LinkedHashMap<>();
     /// By remote node, when the cluster has found it lost.
     private final Map<String, When> lost = new HashMap<>();
     private final Map<String, FencingPlan.Cause> causes = new HashMap<>();
@@ -91,9 +94,27 @@ final class ReconnectionWaits {
         long interval = configured > 0 ? configured : RecheckInterval.DEFAULT_MILLIS;
         String origin = (configured > 0 ? "%s %s" : "%s is disabled; assuming %s").formatted(RecheckInterval.PROPERTY, Durations.seconds(
                 interval));
-        Wait wait = rechecks.computeIfAbsent(node, _ -> new Wait(otherwise, otherwise.plus(interval, interval),
-                "Pacemaker runs the scheduler again, and treats the resources of %s as stopped.", origin));
-        return When.later(otherwise, wait.end);
+        if (!rechecks.containsKey(node)) {
+            Optional<Wait> round = failingAttempts(node, otherwise, interval);
+            round.ifPresent(wait -> attempts.put(node, wait));
+            When idle = round.map(Wait::end).orElse(otherwise);
+            rechecks.put(node, new Wait(idle, idle.plus(interval, interval),
+                    "Pacemaker runs the scheduler again, and treats the resources of %s as stopped.", origin));
+        }
+        return When.later(otherwise, rechecks.get(node).end);
+    }
+
+    /// Each failed attempt to reconnect restarts the recheck timer. Attempts that begin after the recheck delay nothing.
+    private Optional<Wait> failingAttempts(String node, When noticed, long recheck) {
+        AbsentRemote remote = AbsentRemote.in(facts, course).stream().filter(each -> each.name().equals(node)).findFirst().orElse(null);
+        if (remote == null) {
+            return Optional.empty();
+        }
+        String origin = "start timeout %s of the connection resource on each cluster node"
+                .formatted(Durations.seconds(remote.reconnection().startTimeout()));
+        return remote.reconnection().firstWait().filter(millis -> millis < recheck).map(millis -> noticed.plus(millis, millis))
+                .map(begin -> new Wait(begin, begin.plus(remote.round(), remote.round()), "All attempts to reconnect to %s have failed.",
+                        origin));
     }
 
     private Optional<Wait> afterLoss(Reconnection reconnection) {
@@ -136,7 +157,8 @@ final class ReconnectionWaits {
     }
 
     List<TimelineStep> steps() {
-        return Stream.concat(steps(waits, "wait to reconnect"), steps(rechecks, "wait for the scheduler")).toList();
+        return Stream.of(steps(waits, "wait to reconnect"), steps(attempts, "attempts fail"), steps(rechecks, "wait for the scheduler"))
+                .flatMap(steps -> steps).toList();
     }
 
     private static Stream<TimelineStep> steps(Map<String, Wait> waits, String label) {
