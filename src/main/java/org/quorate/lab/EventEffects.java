@@ -1,6 +1,7 @@
 package org.quorate.lab;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,33 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
     /// @param node empty: any cluster node
     record NodeCommand(Optional<String> node, List<String> words) {}
 
-    List<NodeCommand> apply(Event event) {
+    /// An operation that fails from now on.
+    ///
+    /// @param isRunning whether the resource runs on that node
+    private record Fault(String action, String resource, String node, boolean isRunning) {}
+
+    /// Applies the events of one step. They happen at the same time, so an operation fails where its resource ran before any of them.
+    List<NodeCommand> apply(List<Event> events) {
+        Map<Event, List<Fault>> faults = new HashMap<>();
+        events.forEach(event -> faults.put(event, faults(event).toList()));
         List<NodeCommand> commands = new ArrayList<>();
+        for (Event event : events) {
+            apply(event, faults.getOrDefault(event, List.of()), commands);
+        }
+        return commands;
+    }
+
+    private Stream<Fault> faults(Event event) {
+        return switch (event) {
+            case Event.StartFails(String resource, String node) -> primitives(resource).limit(1)
+                    .map(each -> new Fault("start", each.name(), node, resources.nodes(each.name()).contains(node)));
+            case Event.StopFails(String resource) -> primitives(resource).limit(1).map(Primitive::name)
+                    .flatMap(name -> resources.nodes(name).stream().sorted().limit(1).map(node -> new Fault("stop", name, node, true)));
+            default -> Stream.empty();
+        };
+    }
+
+    private void apply(Event event, List<Fault> faults, List<NodeCommand> commands) {
         switch (event) {
             case Event.Reachability _ -> repair(() -> hardware.updateUnreachable(event), Stream.empty(), commands);
             case Event.Fail(Part part) -> hardware.fail(part);
@@ -45,13 +71,8 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
                     hardware.machines().stream().filter(each -> each.is(part)).forEach(each -> commands.add(signal(each.name(), "TERM")));
             case Event.Cut(String resource, String node, boolean on) ->
                     primitives(resource).flatMap(each -> resources.replica(each.name()).stream()).forEach(each -> each.setLink(node, on));
-            case Event.StartFails(String resource, String node) ->
-                    primitives(resource).limit(1).forEach(each -> makeFail("start", each.name(), node, commands));
-            case Event.StopFails(String resource) -> primitives(resource).limit(1).forEach(
-                    each -> resources.nodes(each.name()).stream().sorted().limit(1)
-                            .forEach(node -> makeFail("stop", each.name(), node, commands)));
+            case Event.StartFails _, Event.StopFails _ -> faults.forEach(fault -> makeFail(fault, commands));
         }
-        return commands;
     }
 
     /// Returns the reason why the lab cannot apply an event.
@@ -76,10 +97,10 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
     }
 
     /// A running resource is reported as failed, so that Pacemaker attempts the operation.
-    private void makeFail(String action, String resource, String node, List<NodeCommand> commands) {
-        resources.makeFail(action, resource, node);
-        if (resources.nodes(resource).contains(node)) {
-            commands.add(anywhere("crm_resource", "--fail", "--resource=" + resource, "--node=" + node));
+    private void makeFail(Fault fault, List<NodeCommand> commands) {
+        resources.makeFail(fault.action(), fault.resource(), fault.node());
+        if (fault.isRunning()) {
+            commands.add(anywhere("crm_resource", "--fail", "--resource=" + fault.resource(), "--node=" + fault.node()));
         }
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.lab;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -105,9 +104,7 @@ final class LabCluster {
         fencing.keepFencedNodesDown();
         journal.restart();
         List<String> voters = qnetdClients();
-        EventEffects effects = new EventEffects(facts, hardware, resources);
-        List<EventEffects.NodeCommand> commands = new ArrayList<>();
-        events.forEach(event -> commands.addAll(effects.apply(event)));
+        List<EventEffects.NodeCommand> commands = new EventEffects(facts, hardware, resources).apply(events);
         updateMachines();
         if (!voters.equals(qnetdClients())) {
             journal.expectActivity(QDEVICE_MILLIS);
@@ -190,6 +187,6 @@ final class LabCluster {
         return new LabState(journal.elapsed(), isStable, hardware.outage(), reports.partitions(), nodes,
                 Stream.concat(resources.instances().stream(), internal)
                         .sorted(Comparator.comparing(LabState.Instance::resource).thenComparing(LabState.Instance::node)).toList(),
-                fencing.fenced(unclean::contains), journal.observations(), reports.pending());
+                fencing.fenced(unclean::contains), journal.observations(), reports.pending(), stability.longestWait());
     }
 }

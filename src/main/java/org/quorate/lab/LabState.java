@@ -15,8 +15,9 @@ import org.quorate.analysis.Outage;
 /// @param fenced       since the last events, in order
 /// @param observations since the last events, in order
 /// @param pending      the actions that Pacemaker is waiting for
+/// @param longestWait  in ms, until the cluster counts as stable if nothing new happens
 public record LabState(long millis, boolean isStable, Outage outage, List<Partition> partitions, List<NodeState> nodes,
-        List<Instance> instances, List<Fenced> fenced, List<Observation> observations, List<Pending> pending) {
+        List<Instance> instances, List<Fenced> fenced, List<Observation> observations, List<Pending> pending, long longestWait) {
 
     /// @param quorum the required votes
     public record Partition(List<String> nodes, int votes, int quorum, boolean quorate) {}

@@ -58,6 +58,11 @@ final class Stability {
         }
         // Another start may follow at once, so the time also counts between two starts.
         longestStart = isBusy ? starting.stream().mapToLong(this::untilStartEnds).reduce(longestStart, Math::max) : 0;
-        return journal.quietMillis() >= patience + longestStart || (journal.quietMillis() >= quiet && journal.now() - lastBusy >= quiet);
+        return longestWait() == 0 || (journal.quietMillis() >= quiet && journal.now() - lastBusy >= quiet);
+    }
+
+    /// Returns the time in ms after which even a busy cluster counts as stable, unless something new happens.
+    long longestWait() {
+        return Math.max(0, patience + longestStart - journal.quietMillis());
     }
 }

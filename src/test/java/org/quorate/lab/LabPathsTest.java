@@ -32,7 +32,7 @@ class LabPathsTest {
         }
 
         List<EventEffects.NodeCommand> apply(String event) throws Exception {
-            return new EventEffects(facts, hardware, resources).apply(WhatIf.of(facts).words().event(event));
+            return new EventEffects(facts, hardware, resources).apply(List.of(WhatIf.of(facts).words().event(event)));
         }
 
         Reply call(String node, String words) {

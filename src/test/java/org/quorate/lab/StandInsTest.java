@@ -150,7 +150,27 @@ class StandInsTest {
         return fencing.answer("node2", new Request.Call(true, action, device, "node1", "0"));
     }
 
-    private void apply(String event) throws UnclearEventException {
-        new EventEffects(facts, hardware, resources).apply(WhatIf.of(facts).words().event(event));
+    @ParameterizedTest
+    @CsvSource({"crash:vm-guest1, stop-fails:vm-guest1", "stop-fails:vm-guest1, crash:vm-guest1"})
+    void theStopOfACrashedResourceFailsInAnyOrderOfTheEvents(String first, String second) throws Exception {
+        resources.answer("node1", new Request.Call(true, "start", "vm-guest1", "", "0"));
+
+        apply(first, second);
+
+        assertThat(resources.answer("node1", new Request.Call(true, "stop", "vm-guest1", "", "0"))).isEqualTo(Reply.ERROR);
+    }
+
+    @Test
+    void aBusyClusterIsStableAfterTheAnnouncedWait() {
+        Stability stability = new Stability(facts, journal);
+        now += stability.longestWait() - 1;
+        assertThat(stability.check(true, List.of())).isFalse();
+        assertThat(stability.longestWait()).isEqualTo(1);
+        now++;
+        assertThat(stability.check(true, List.of())).isTrue();
+    }
+
+    private void apply(String... events) throws UnclearEventException {
+        new EventEffects(facts, hardware, resources).apply(WhatIf.of(facts).words().instants(List.of(List.of(events))).getFirst());
     }
 }

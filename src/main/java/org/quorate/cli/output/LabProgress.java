@@ -27,7 +27,8 @@ final class LabProgress implements Consumer<LabState> {
         state.observations().stream().filter(each -> out.isVerbose() || !DETAILS.contains(each.kind())).filter(printed::add)
                 .forEach(each -> print(each.millis(), each.text()));
         if (!state.isStable() && state.millis() - lastLine >= SILENCE_MILLIS) {
-            print(state.millis(), state.pending().isEmpty() ? "Waiting for further reactions"
+            print(state.millis(), state.pending().isEmpty()
+                    ? "Waiting for further reactions (at most %s more, if none follows)".formatted(LabText.seconds(state.longestWait()))
                     : "Pacemaker is "
                             + Names.listed(state.pending().stream().map(each -> each.action() + " " + each.subject()).toList(), 3));
         }

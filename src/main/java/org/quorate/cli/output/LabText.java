@@ -56,6 +56,7 @@ public record LabText(TextOutput out) {
         step.interruptions().forEach(each -> row(table, "Interruption of " + each.service(), listed(each.predicted(), "none"),
                 listed(each.observed(), "none"), each.agreement()));
         table.print(out);
+        step.earlyEnd().ifPresent(hint -> out.line(Style.WARNING, hint + " To see it, run 'quorate lab status' that long after 'lab do'."));
         out.paragraph();
         if (out.isVerbose() && !step.predicted().events().isEmpty()) {
             out.line("Predicted timeline:");

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.lab.LabState;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Names;
 
 /// The predicted and observed results of one step. Times are in ms, and never count as a difference.
 public record StepComparison(Outcome predicted, LabState observed, List<FencingRow> fencing, List<ResourceRow> resources,
@@ -59,6 +61,16 @@ public record StepComparison(Outcome predicted, LabState observed, List<FencingR
         interruptions.stream().filter(row -> row.agreement() == Agreement.DIFFERENT)
                 .forEach(row -> all.add("interruption of " + row.service()));
         return all;
+    }
+
+    /// Says which different resources are predicted to recover only after the observation ended. The lab cannot tell whether they will.
+    public Optional<String> earlyEnd() {
+        List<ResourceRow> awaited = resources.stream().filter(row -> row.agreement() == Agreement.DIFFERENT
+                && row.observed().downtime().isEmpty() && row.predicted().downtime().orElse(0L) > observed.millis()).toList();
+        List<String> names = awaited.stream().map(ResourceRow::resource).toList();
+        return awaited.stream().flatMap(row -> row.predicted().downtime().stream()).max(Long::compare)
+                .map(due -> "The lab stopped waiting after %d s, but the recovery of %s is predicted to take %d s. It may still follow."
+                        .formatted(Downtime.toSeconds(observed.millis()), Names.listed(names, 4), Downtime.toSeconds(due)));
     }
 
     public boolean agrees() {

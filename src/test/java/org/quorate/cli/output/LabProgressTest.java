@@ -22,9 +22,20 @@ class LabProgressTest {
 
         for (long millis = 0; millis < 40_000; millis += 1_000) {
             progress.accept(new LabState(millis, false, outage, List.of(), List.of(), List.of(), List.of(), List.of(),
-                    List.of(new LabState.Pending("starting", "remote1"))));
+                    List.of(new LabState.Pending("starting", "remote1")), 0));
         }
 
         assertThat(text.toString(StandardCharsets.UTF_8).lines()).hasSize(2).allMatch(line -> line.contains("remote1"));
+    }
+
+    @Test
+    void aSilenceWithoutActionsStatesTheLongestWait() {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        LabProgress progress = new LabProgress(new TextOutput(new PrintStream(text, true, StandardCharsets.UTF_8), Display.PLAIN));
+        Outage outage = Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of());
+
+        progress.accept(new LabState(15_000, false, outage, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 80_000));
+
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains("at most 80 s");
     }
 }

@@ -51,6 +51,22 @@ class LabComparisonTest {
         assertThat(step.agrees()).as("%s", step.resources()).isEqualTo(agrees);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, , true", "999, , false", "1, b, false"})
+    void aRecoveryThatIsNotDueYetMayStillFollow(long seconds, String node, boolean hasHint) throws Exception {
+        Facts facts = Facts.of(DesignText.parse("design", DESIGN).design().topology());
+        LabState seen = state(facts, List.of("b", "c", "d"), true, 1, node, node);
+        LabState last = new LabState(seconds * 1000, true, seen.outage(), seen.partitions(), seen.nodes(), seen.instances(), seen.fenced(),
+                List.of(), List.of(), 0);
+
+        StepComparison step = new LabComparison(facts, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty())
+                .next(List.of(WhatIf.of(facts).words().event("fail:a")), last);
+
+        assertThat(step.earlyEnd().filter(hint -> hint.contains("after 1 s") && hint.contains("first and second")).isPresent())
+                .isEqualTo(hasHint);
+        assertThat(step.earlyEnd().isPresent()).isEqualTo(hasHint);
+    }
+
     @Test
     void thePredictedDowntimeOmitsTheWaitOfClients() throws Exception {
         assertThat(predictedDowntime(DESIGN.replace("second, agent: \"ocf:pacemaker:Dummy", "second, agent: \"ocf:heartbeat:nfsserver")))
@@ -90,7 +106,7 @@ class LabComparisonTest {
         Facts facts = Facts.of(DesignText.parse("design", monitored).design().topology());
         LabState start = state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a");
         LabState after = new LabState(0, true, start.outage(), start.partitions(), start.nodes(), start.instances(), List.of(),
-                List.of(new Observation(0, kind, node, "second")), List.of());
+                List.of(new Observation(0, kind, node, "second")), List.of(), 0);
 
         StepComparison step = new LabComparison(facts, start, Optional.empty()).next(List.of(WhatIf.of(facts).words().event(event)), after);
 
@@ -107,7 +123,7 @@ class LabComparisonTest {
         Outcome predicted = comparison.predict(List.of(WhatIf.of(facts).words().event("unreachable:192.0.2.7@a")));
         LabState cut =
                 new LabState(0, true, predicted.after().outage(facts), start.partitions(), start.nodes(), start.instances(), List.of(),
-                        List.of(), List.of());
+                        List.of(), List.of(), 0);
 
         assertThat(comparison.unavailable(cut)).extracting(each -> each.resource()).containsExactly("first", "second");
         assertThat(comparison.compare(predicted, cut).differences()).isEmpty();
@@ -135,7 +151,7 @@ class LabComparisonTest {
         Facts facts = Facts.of(DesignText.parse("design", design).design().topology());
         LabState start = state(facts, List.of("a", "b", "c", "d", "e"), true, 0, "a", "a");
         LabState after = new LabState(0, true, start.outage(), start.partitions(), start.nodes(), start.instances(),
-                List.of(new LabState.Fenced("a", false, Optional.empty(), List.of(), 9_000)), journal, List.of());
+                List.of(new LabState.Fenced("a", false, Optional.empty(), List.of(), 9_000)), journal, List.of(), 0);
         return new LabComparison(facts, start, Optional.empty())
                 .next(WhatIf.of(facts).words().instants(List.of(List.of(events))).getFirst(), after).differences();
     }
@@ -146,7 +162,7 @@ class LabComparisonTest {
                 List.of(), List.of(), List.of(),
                 List.of(new Observation(9_000, Observation.Kind.QUORUM_LOST, "a", ""),
                         new Observation(15_000, Observation.Kind.STOPPING, "a", "db"),
-                        new Observation(25_000, Observation.Kind.STARTED, "b", "db")), List.of());
+                        new Observation(25_000, Observation.Kind.STARTED, "b", "db")), List.of(), 0);
         assertThat(LabComparison.downtime("db", state)).contains(25_000L);
     }
 
@@ -157,6 +173,6 @@ class LabComparisonTest {
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
                 level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)),
                 members.contains("a") ? List.of() : List.of(new Observation(0, Observation.Kind.CRASHED, "a", "first")),
-                List.of());
+                List.of(), 0);
     }
 }

@@ -93,7 +93,7 @@ class ObservedStepTest {
         return after(new LabState(state.millis(), false, state.outage(), state.partitions(), state.nodes(),
                 Stream.of(nodes).map(node -> new LabState.Instance("db1", node, false)).toList(), state.fenced(),
                 Stream.concat(state.observations().stream(), Stream.of(new Observation(state.millis(), kind, "node1", "db1"))).toList(),
-                List.of()));
+                List.of(), 0));
     }
 
     private static List<Snapshot.Run> database(Snapshot snapshot) {

@@ -38,7 +38,7 @@ public record RecordedStates(Facts facts) {
                 List.of(new LabState.Partition(List.of("node1", "node2"), 3, 2, true)),
                 nodes(true, NodeStatus.ONLINE),
                 Stream.of("fs-db1", "ip-db1", "db1").map(name -> new LabState.Instance(name, node, false)).toList(),
-                List.of(), List.of(), List.of());
+                List.of(), List.of(), List.of(), 0);
     }
 
     public LabState afterSeconds(long seconds) {
@@ -48,7 +48,7 @@ public record RecordedStates(Facts facts) {
         return new LabState(seconds * 1000, seconds >= 225, facts.faultTree().outage(List.of(rack())),
                 seconds < 8 ? started("node2").partitions() : List.of(new LabState.Partition(List.of("node1"), 2, 2, true)),
                 nodes(false, seconds < 8 ? NodeStatus.ONLINE : NodeStatus.UNCLEAN), List.of(), fenced,
-                JOURNAL.stream().filter(each -> each.millis() <= seconds * 1000).toList(), List.of());
+                JOURNAL.stream().filter(each -> each.millis() <= seconds * 1000).toList(), List.of(), 0);
     }
 
     private static List<LabState.NodeState> nodes(boolean isPowered, NodeStatus status) {

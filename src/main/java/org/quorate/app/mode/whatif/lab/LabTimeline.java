@@ -95,7 +95,8 @@ final class LabTimeline extends VBox {
     private static String verdict(StepComparison step) {
         List<String> differences = step.differences();
         if (!differences.isEmpty()) {
-            return "The cluster is stable, and differs from the prediction: %s.".formatted(Names.listed(differences, 4));
+            return "The cluster is stable, and differs from the prediction: %s.".formatted(Names.listed(differences, 4))
+                    + step.earlyEnd().map(hint -> " " + hint).orElse("");
         }
         return "The cluster is stable. Quorum, fencing, placement and interruptions are as predicted"
                 + (step.resources().stream().anyMatch(row -> row.agreement() == Agreement.TIE) ? ", except between nodes of equal score."
