@@ -27,9 +27,11 @@ public final class DeploymentStages {
 
     private final Facts facts;
     private final Set<Resource> postponed = new LinkedHashSet<>();
+    private final Set<Node> laterNodes;
 
-    private DeploymentStages(Facts facts) {
+    private DeploymentStages(Facts facts, Set<Node> laterNodes) {
         this.facts = facts;
+        this.laterNodes = laterNodes;
     }
 
     public static int count(Info info) {
@@ -46,9 +48,14 @@ public final class DeploymentStages {
                     count(info) == 1 ? "The design has no task between stages." : "Use 1 to " + count(info) + "."));
         }
         List<String> blocked = pauses(info).stream().skip(stage - 1L).flatMap(group -> group.blocks().stream()).toList();
-        List<ElementId> omitted = new DeploymentStages(Facts.of(whole.topology())).withDependents(blocked);
+        List<ElementId> omitted = new DeploymentStages(Facts.of(whole.topology()), Set.of()).withDependents(blocked);
         String title = "%s (stage %d of %d)".formatted(info.title(), stage, count(info)).strip();
         return Edit.remove("", omitted).apply(whole).withInfo(Components.with(info, "title", title));
+    }
+
+    /// Returns the given resources, and those that must not start before them or before the given nodes have joined.
+    public static List<ElementId> waitingFor(Facts facts, Set<Node> nodes, List<String> resources) {
+        return new DeploymentStages(facts, nodes).withDependents(resources);
     }
 
     /// Explains how to deploy a design that has several stages.
@@ -99,7 +106,8 @@ public final class DeploymentStages {
 
     /// Without its node, a resource would lose its location constraints and start elsewhere.
     private void postponeResidents() {
-        Set<Node> absent = facts.remotes().stream().filter(remote -> postponed.contains(remote.resource())).map(Remote::node)
+        Set<Node> absent = facts.remotes().stream()
+                .filter(remote -> laterNodes.contains(remote.node()) || postponed.contains(remote.resource())).map(Remote::node)
                 .collect(Collectors.toSet());
         Predicate<List<Node>> areAbsent = nodes -> !nodes.isEmpty() && absent.containsAll(nodes);
         facts.resources().topLevel()

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
@@ -22,19 +23,17 @@ import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
-import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.RunTime;
-import org.quorate.export.pcs.command.ScriptText;
-import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.SetupWords;
 import org.quorate.export.pcs.command.ShellQuoting;
-import org.quorate.export.pcs.command.Spelling;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
-/// A playbook for Ansible's role `ha_cluster`, which drives pcs: variables, and a task for what the role has no variables for.
+/// A playbook for Ansible's role `ha_cluster`, which drives pcs: variables, and tasks for what the role has no variables for.
 public final class AnsibleExporter implements Exporter {
+    private static final String ROLE = "linux-system-roles.ha_cluster";
     private static final Set<String> HEADINGS =
             Set.of("transport", "link", "compression", "crypto", "totem", "quorum", "model", "heuristics");
 
@@ -54,12 +53,14 @@ public final class AnsibleExporter implements Exporter {
             throw new IllegalArgumentException(
                     "A playbook must be exported whole, because the role removes whatever is not listed. Remove --section and --select.");
         }
-        Adapted adapted = Adapted.of(design, options.target());
+        Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
         PcsVersion version = adapted.version();
         Topology topology = RunTime.without(adapted.design().topology());
         PcsPlan plan = new PcsPlanner(topology, CibElements.of(adapted.design().withTopology(topology), ExportOptions.DEFAULT), version)
                 .plan(adapted.leftOut(), SetupWords::setupForRole);
-        RoleVariables variables = new RoleVariables(topology, plan);
+        Facts facts = Facts.of(topology);
+        List<Join> joins = Join.all(facts);
+        RoleVariables variables = new RoleVariables(topology, plan, joins);
         Optional<RoleSbd> sbd = plan.setup().flatMap(Setup::sbd).map(watchdogs -> new RoleSbd(topology, watchdogs));
         RoleLimits limits = new RoleLimits(Facts.of(design.topology()), plan);
         List<LeftOut> leftOut = Stream.of(limits.leftOut().stream(), plan.leftOut().stream(), sbd.stream().flatMap(RoleSbd::leftOut),
@@ -67,7 +68,9 @@ public final class AnsibleExporter implements Exporter {
         List<Part> rest = variables.rest();
         AnsibleText text = new AnsibleText(plan.secrets());
         WatchdogNotice.unchecked(topology, options).forEach(line -> comment(text, line));
-        head(text, plan, rest);
+        boolean setsWatchdogTimeout = rest.stream().flatMap(part -> part.steps().stream()).anyMatch(WatchdogTimeout::isSetBy);
+        new PlaybookHeader(facts, plan, rest, setsWatchdogTimeout, InitialDefaults.of(design, options)).sentences(text)
+                .forEach(sentence -> comment(text, sentence));
         sbd.flatMap(RoleSbd::summary).ifPresent(sentence -> comment(text, sentence));
         TaskNotice.of(design.info()).forEach(line -> comment(text, line));
         options.goals().forEach(line -> comment(text, "Goals: " + line));
@@ -77,45 +80,30 @@ public final class AnsibleExporter implements Exporter {
         text.line("  hosts: all");
         text.line("  vars:");
         cluster(plan, variables, sbd).forEach((name, value) -> text.entry("    ", name, value));
+        if (topology.all(Primitive.class).anyMatch(primitive -> !facts.agent(primitive).words(Verb.CLOUD).isEmpty())) {
+            text.entry("    ", "ha_cluster_install_cloud_agents", true);
+        }
         variables.configuration().forEach((name, value) -> text.entry("    ", name, value));
-        text.entry("  ", "pre_tasks",
-                Stream.concat(limits.checks().stream(), sbd.stream().flatMap(each -> each.tasksBeforeRole().stream())).toList());
-        text.line("  roles:");
-        text.line("    - linux-system-roles.ha_cluster");
-        List<Object> lastChecks = sbd.map(RoleSbd::tasksAfterRole).orElse(List.of());
-        if (!rest.isEmpty() || !lastChecks.isEmpty()) {
-            text.line("  post_tasks:");
+        List<Object> before = new ArrayList<>(limits.checks());
+        before.add(Join.taskBeforeRole());
+        if (setsWatchdogTimeout) {
+            before.add(WatchdogTimeout.taskBeforeRole());
         }
-        if (!rest.isEmpty()) {
-            task(text, rest, version);
+        sbd.ifPresent(settings -> before.addAll(settings.tasksBeforeRole()));
+        text.entry("  ", "pre_tasks", before);
+        if (setsWatchdogTimeout) {
+            Map<String, Object> role = AnsibleText.map("name", "Run the role", "ansible.builtin.import_role", Map.of("name", ROLE));
+            text.entry("  ", "tasks",
+                    List.of(AnsibleText.map("block", List.of(role), "rescue", WatchdogTimeout.tasksAfterFailure(topology.cluster()))));
+        } else {
+            text.line("  roles:");
+            text.line("    - " + ROLE);
         }
-        lastChecks.forEach(check -> text.item("    ", check));
+        List<Object> after = new ArrayList<>(new CibTasks(facts, rest, joins, version, text).tasks());
+        sbd.ifPresent(settings -> after.addAll(settings.tasksAfterRole()));
+        text.entry("  ", "post_tasks", after);
         return new ExportResult(text.text(), leftOut, text.origins())
                 .withWarnings(PcsRefusals.of(topology, plan.parts(), PcsRefusals.WILL_REFUSE));
-    }
-
-    private static void head(AnsibleText text, PcsPlan plan, List<Part> rest) {
-        comment(text, "ansible-playbook -i INVENTORY THIS-FILE, where INVENTORY lists the cluster nodes in this order: "
-                + plan.nodes().stream().map(PcsPlan.Member::name).collect(Collectors.joining(", ")));
-        comment(text, "The role assigns node ids in inventory order. The ids can decide which partition keeps quorum.");
-        comment(text, "For the RHEL family. On SUSE the role uses crmsh and ignores parts of this configuration, so the play stops there.");
-        comment(text,
-                "Variables to keep in a vault: ha_cluster_hacluster_password"
-                        + plan.secrets().variables().keySet().stream().map(name -> ", " + text.variable(name))
-                                .collect(Collectors.joining()));
-        if (!rest.isEmpty()) {
-            comment(text, "The role has no variables for some or all of these, so a task after the role adds them: "
-                    + rest.stream().map(Part::title).distinct().collect(Collectors.joining("; ")) + ".");
-            comment(text, "Each run of the role briefly removes what that task adds. Dependent resources stop until it is added again.");
-        }
-        List<String> joining = Stream.concat(plan.remotes().stream().map(PcsPlan.Remote::name), plan.guests().stream()).toList();
-        if (!joining.isEmpty()) {
-            comment(text, "Copy /etc/pacemaker/authkey from a cluster node to " + String.join(", ", joining)
-                    + ", and start pacemaker_remote there.");
-        }
-        plan.setup().flatMap(Setup::device).ifPresent(device -> comment(text,
-                "corosync-qnetd and pcsd must already be running on " + device.host()
-                        + ". The role's ha_cluster_qnetd variable sets them up."));
     }
 
     private static void comment(AnsibleText text, String sentence) {
@@ -206,43 +194,5 @@ public final class AnsibleExporter implements Exporter {
             device.put("generic_options", generic);
         }
         return device;
-    }
-
-    private static void task(AnsibleText text, List<Part> rest, PcsVersion version) {
-        Secrets secrets = PcsPlanner.secrets(rest);
-        Spelling spelling = new Spelling("pcs -f work.xml", "CIB_file=work.xml cibadmin --modify --allow-create -o %s --xml-text %s",
-                "# %s", true, secrets, version);
-        ScriptText script = new ScriptText();
-        script.lines("""
-                set -euo pipefail
-                umask 077
-                cd "$(mktemp -d)"
-                trap 'rm -rf "$PWD"' EXIT
-                cibadmin --query >before.xml
-                cp before.xml work.xml""");
-        if (version.hasRoleVariables()) {
-            Roles.VARIABLES.forEach(script::line);
-        }
-        if (!secrets.names().isEmpty()) {
-            script.line("in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
-        }
-        script.parts(rest, spelling, "");
-        script.lines("""
-
-                crm_diff --no-version --original before.xml --new work.xml >diff.xml || [[ $? == 1 ]]
-                if [[ -s diff.xml ]]; then cibadmin --patch --xml-file diff.xml; fi""");
-        text.line("""
-                - name: Add settings that the role does not support
-                  run_once: true
-                  ansible.builtin.shell:
-                    executable: /bin/bash
-                    cmd: !unsafe |""".indent(4).stripTrailing());
-        script.result(List.of()).text().lines().forEach(line -> text.line(line.isEmpty() ? "" : "          " + line));
-        if (!secrets.names().isEmpty()) {
-            text.line("      environment:");
-            secrets.variables()
-                    .forEach((secret, variable) -> text.line("        " + variable + ": \"{{ " + text.variable(secret) + " }}\""));
-            text.line("      no_log: true");
-        }
     }
 }

@@ -30,6 +30,10 @@ final class AnsibleText {
     record Expression(String jinja) {
     }
 
+    /// Lines of bash, in which Ansible evaluates nothing.
+    record Script(String text) {
+    }
+
     /// @param keysAndValues in turn; what is empty is left out when it is written
     static Map<String, Object> map(Object... keysAndValues) {
         Map<String, Object> map = new LinkedHashMap<>();
@@ -50,12 +54,15 @@ final class AnsibleText {
 
     /// A key with its value; nothing where the value is empty.
     ///
-    /// @param value a text, a number, a truth value, an [Expression], a list, or a map
+    /// @param value a text, a number, a truth value, an [Expression], a [Script], a list, or a map
     void entry(String indentation, String key, Object value) {
         if (isEmpty(value)) {
             return;
         }
-        if (value instanceof List<?> list && !isShort(list)) {
+        if (value instanceof Script(String script)) {
+            line(indentation + key + ": !unsafe |");
+            script.lines().forEach(line -> line(line.isEmpty() ? "" : indentation + "  " + line));
+        } else if (value instanceof List<?> list && !isShort(list)) {
             line(indentation + key + ":");
             list.forEach(item -> item(indentation + "  ", item));
         } else if (value instanceof Map<?, ?> map && !isShort(map)) {
@@ -92,9 +99,12 @@ final class AnsibleText {
 
     /// what has nothing inside but texts stands on one line
     private static boolean isShort(Object value) {
-        return value instanceof Map<?, ?> map && map.values().stream().noneMatch(inner -> inner instanceof Map || inner instanceof List)
-                || value instanceof List<?> list
-                        && list.stream().noneMatch(inner -> inner instanceof Map || inner instanceof List || inner instanceof Of);
+        return (value instanceof Map<?, ?> map && map.values().stream().noneMatch(AnsibleText::needsLines))
+                || (value instanceof List<?> list && list.stream().noneMatch(AnsibleText::needsLines));
+    }
+
+    private static boolean needsLines(Object value) {
+        return value instanceof Map || value instanceof List || value instanceof Of || value instanceof Script;
     }
 
     private String flow(Object value) {

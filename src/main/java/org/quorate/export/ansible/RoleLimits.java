@@ -11,6 +11,7 @@ import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Member;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.finding.LeftOut;
+import org.quorate.text.Names;
 
 /// Cases in which the `ha_cluster` role would build a different cluster from the design. Each is either listed by the export, or checked
 /// by a task that stops the play before the role changes anything.
@@ -47,7 +48,16 @@ record RoleLimits(Facts facts, PcsPlan plan) {
             messages.add("The role requires auto_tie_breaker=1 for an even number of nodes with watchdog-only SBD. It "
                     + (tieBreaker().isEmpty() ? "sets this option." : "refuses auto_tie_breaker=0."));
         }
+        disabledRemoteNodes().ifPresent(reason -> messages.add("The playbook stops. " + reason));
         return messages.stream().map(LeftOut::of).toList();
+    }
+
+    private Optional<String> disabledRemoteNodes() {
+        List<String> names = facts.remotes().stream().filter(remote -> !Join.isGuest(remote) && Join.isDisabled(facts, remote))
+                .map(remote -> remote.node().name()).toList();
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("Pacemaker fences a remote node that is added while its connection is disabled. Enable %s in the design."
+                        .formatted(Names.listed(names, 10)));
     }
 
     private boolean isSbdMissing() {
@@ -82,6 +92,7 @@ record RoleLimits(Facts facts, PcsPlan plan) {
             checks.add(check("Check that SBD stays enabled", List.of("ha_cluster_sbd_enabled | d(false) | bool"),
                     "The role would disable SBD. Set ha_cluster_sbd_enabled, ha_cluster_sbd_options and each node's sbd_devices."));
         }
+        disabledRemoteNodes().ifPresent(reason -> checks.add(check("Check that remote nodes are enabled", List.of("false"), reason)));
         return checks;
     }
 

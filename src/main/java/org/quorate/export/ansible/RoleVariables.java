@@ -58,22 +58,18 @@ final class RoleVariables {
 
     private final Topology topology;
     private final PcsPlan plan;
-    private final Set<ElementId> beyond = new HashSet<>();
+    private final List<Join> joins;
+    private final Set<ElementId> beyond;
 
-    RoleVariables(Topology topology, PcsPlan plan) {
+    RoleVariables(Topology topology, PcsPlan plan, List<Join> joins) {
         this.topology = topology;
         this.plan = plan;
-        topology.all(ClusterElement.class)
-                .filter(element -> element instanceof Tag || element instanceof Primitive primitive && primitive.isRemoteConnection())
-                .forEach(element -> beyond.add(element.id()));
-        steps().filter(this::needsTask).forEach(step -> beyond.addAll(step.from()));
-        Set<String> later = new HashSet<>(plan.guests());
-        plan.remotes().forEach(remote -> later.add(remote.name()));
-        confined(later).forEach(name -> topology.named(Resource.class, name).ifPresent(resource -> beyond.add(resource.id())));
-        topology.all(FencingLevel.class)
-                .filter(level -> level.target() instanceof FencingLevel.NodeTarget(String node) && later.contains(node))
-                .forEach(level -> beyond.add(level.id()));
-        follow();
+        this.joins = joins;
+        Set<ElementId> unsupported = new HashSet<>();
+        topology.all(Tag.class).forEach(tag -> unsupported.add(tag.id()));
+        steps().filter(this::needsTask).forEach(step -> unsupported.addAll(step.from()));
+        joins.forEach(join -> unsupported.addAll(join.objects()));
+        beyond = LaterObjects.withReferring(topology, unsupported);
     }
 
     /// Whether the role has no variable for the step, or would not pass its values to pcs unchanged.
@@ -88,46 +84,8 @@ final class RoleVariables {
                 || plan.secrets().isIn(word) && word.contains("{"));
     }
 
-    /// Resources that are meant for remote and guest nodes: as long as these are not there, they would start elsewhere.
-    private Stream<String> confined(Set<String> nodes) {
-        return topology.all(LocationConstraint.class)
-                .filter(location -> location.place() instanceof LocationConstraint.OnNode(String node, var score)
-                        && nodes.contains(node) && score.orZero() > 0).flatMap(location -> location.resources().stream());
-    }
-
     private Stream<Step> steps() {
         return plan.parts().stream().flatMap(part -> part.steps().stream());
-    }
-
-    /// what refers to something that comes later comes later too, and so does what is within a group or clone that does
-    private void follow() {
-        boolean grew = true;
-        while (grew) {
-            Set<String> names = new HashSet<>();
-            Set<String> within = new HashSet<>();
-            beyond.forEach(id -> topology.find(id, ClusterElement.class).ifPresent(element -> {
-                names.add(element.name());
-                within.addAll(element instanceof Resource ? references(element) : List.of());
-            }));
-            grew = beyond.addAll(topology.all(ClusterElement.class).filter(element -> !beyond.contains(element.id()))
-                    .filter(element -> within.contains(element.name()) && element instanceof Resource
-                            || references(element).stream().anyMatch(names::contains))
-                    .map(ClusterElement::id).toList());
-        }
-    }
-
-    private static List<String> references(ClusterElement element) {
-        return switch (element) {
-            case Group group -> group.members();
-            case Clone clone -> List.of(clone.child());
-            case Bundle bundle -> bundle.child().stream().toList();
-            case Constraint constraint -> constraint.resources();
-            case FencingLevel level -> level.devices();
-            case AclRole role -> role.permissions().stream().flatMap(permission -> permission.reference().stream()).toList();
-            case AclTarget user -> user.roles();
-            case AclGroup group -> group.roles();
-            default -> List.of();
-        };
     }
 
     /// What the role leaves out: the guest nodes of virtual machines that it makes, and what it cannot say at all.
@@ -143,20 +101,23 @@ final class RoleVariables {
     }
 
     private boolean isBeyond(Step step) {
-        boolean said =
-                step instanceof Step.Say(var words, _) && (words.contains("add-guest") || words.contains("op") && words.contains("remove"));
-        return needsTask(step) || said || step.from().stream().anyMatch(beyond::contains);
+        boolean removesOperation = step instanceof Step.Say(var words, _) && words.contains("op") && words.contains("remove");
+        return needsTask(step) || CibTasks.addsGuest(step) || removesOperation || step.from().stream().anyMatch(beyond::contains);
     }
 
     /// Reports it if the resources end up in another order than the design's, because the order breaks ties in placement.
     Stream<LeftOut> changedOrder() {
         List<Resource> designed = Facts.of(topology).resources().topLevel().toList();
-        List<Resource> built = designed.stream().sorted(Comparator.comparingInt(
-                resource -> beyond.contains(resource.id()) ? CREATION_ORDER.size() : CREATION_ORDER.indexOf(resource.getClass()))).toList();
+        List<Resource> built = designed.stream().sorted(Comparator.comparingInt(this::turnOf)).toList();
         return IntStream.range(0, built.size()).filter(i -> !built.get(i).id().equals(designed.get(i).id())).limit(1)
                 .mapToObj(i -> LeftOut.of(built.get(i).id(), ("The order of resources: the role creates bundles, primitives, groups and "
                         + "clones in that order, so %s is listed before %s. Where scores are equal, placement can differ.")
                         .formatted(built.get(i).name(), designed.get(i).name())));
+    }
+
+    private int turnOf(Resource resource) {
+        return beyond.contains(resource.id()) ? CREATION_ORDER.size() + CibTasks.stage(joins, resource.id())
+                : CREATION_ORDER.indexOf(resource.getClass());
     }
 
     private <E extends ClusterElement> List<Of> all(Class<E> type, java.util.function.Function<E, Map<String, Object>> value) {

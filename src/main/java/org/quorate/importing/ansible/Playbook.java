@@ -22,7 +22,7 @@ final class Playbook {
                     + "|install_cloud_agents|\\w+_packages|zypper_patterns|hacluster_\\w*password|\\w+_key_src|pcsd_certificates"
                     + "|regenerate_keys|pcs_permission_list|qnetd|export_configuration|secure_logging|pacemaker_shell|info");
     private static final Pattern CLUSTER_COMMAND =
-            Pattern.compile("(?m)(?:^|[\\s/])(?:pcs|crm|cibadmin|crm_attribute|crm_resource) +[-a-z]");
+            Pattern.compile("(?m)(?:^|[\\s/])(?:pcs|crm|cibadmin(?! +--query)|crm_attribute|crm_resource) +[-a-z]");
 
     private final Usage usage;
     private final List<YamlNode> precedence;

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.blueprint.Blueprint;
 import org.quorate.blueprint.Blueprints;
+import org.quorate.designfile.DesignFile;
 import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.command.RunTime;
@@ -37,6 +39,9 @@ import org.quorate.model.QuorumDevice;
 class AnsibleExporterTest {
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+
+    @TempDir
+    Path folder;
 
     private static JsonNode playbook(Design design) throws JsonProcessingException {
         return YAML.readTree(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()).get(0);
@@ -114,7 +119,61 @@ class AnsibleExporterTest {
 
         assertThat(playbook.at("/vars/ha_cluster_resource_primitives").findValuesAsText("id")).containsExactly("vm", "other", "f");
         assertThat(playbook.at("/vars/ha_cluster_stonith_levels").findValuesAsText("target")).containsExactly("node1");
-        assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").textValue())
-                .contains("add-guest guest vm", "resource create", "inside", "level add 1 far f");
+        assertThat(script(playbook, 1)).contains("check_node guest ", "check_node far ");
+        assertThat(script(playbook, 2)).contains("add-guest guest vm", "resource create", "inside", "level add 1 far f");
+    }
+
+    private static String script(JsonNode playbook, int taskAfterRole) {
+        return playbook.get("post_tasks").get(taskAfterRole).findValue("cmd").textValue();
+    }
+
+    /// The play can stop at the check of the nodes, and then leaves a cluster that runs.
+    @Test
+    void onlyWhatNeedsARemoteNodeWaitsForIt() throws JsonProcessingException {
+        JsonNode playbook = playbook(Designs.cluster().nodes(2).remote("far").resource("data").confine("data", "far").resource("shop")
+                .order("data", "shop").resource("other").param("other", "undeclared", "1").design());
+
+        assertThat(playbook.at("/vars/ha_cluster_resource_primitives").isMissingNode()).isTrue();
+        assertThat(script(playbook, 0)).contains("undeclared=1").doesNotContain("far", "shop");
+        assertThat(script(playbook, 2)).contains("add-remote", "data", "shop").doesNotContain("undeclared");
+    }
+
+    @Test
+    void aGuestWhoseVmNeedsARemoteNodeIsCheckedAfterThatHasJoined() throws JsonProcessingException {
+        JsonNode playbook = playbook(Designs.cluster().nodes(2).remote("far").resource("data").confine("data", "far").guest("vm", "guest")
+                .order("data", "vm").design());
+
+        assertThat(script(playbook, 0)).contains("check_node far ").doesNotContain("check_node guest ");
+        assertThat(script(playbook, 1)).contains("add-remote", " vm ").doesNotContain("add-guest");
+        assertThat(script(playbook, 2)).contains("check_node guest ");
+        assertThat(script(playbook, 3)).contains("add-guest");
+    }
+
+    @Test
+    void aGuestWhoseVmIsDisabledIsNamedInsteadOfChecked() {
+        Design design = Designs.cluster().nodes(2).guest("vm", "guest").meta("vm", "target-role", "Stopped").design();
+        assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()).contains("before you enable the VM: guest")
+                .doesNotContain("check_node guest ");
+    }
+
+    private static Design upstream(String file) throws IOException, UnusableFileException {
+        return DesignFile.read(PlaybookRun.CASES.resolve(file)).design();
+    }
+
+    @Test
+    void theStickinessOfRhelIsRestoredUnlessTheDesignIsImported() throws IOException, UnusableFileException {
+        assertThat(playbook(upstream("plain.yaml")).at("/vars/ha_cluster_resource_defaults/meta_attrs/0/attrs").toString())
+                .isEqualTo("[{\"name\":\"resource-stickiness\",\"value\":\"1\"}]");
+        String imported = Files.readString(PlaybookRun.CASES.resolve("plain.yaml")).replace("  name: oak\n",
+                "  name: oak\n  validateWith: pacemaker-3.9\n");
+        assertThat(playbook(DesignFile.read(Files.writeString(folder.resolve("imported.yaml"), imported)).design()).toString())
+                .doesNotContain("resource-stickiness");
+    }
+
+    @Test
+    void cloudAgentsAreInstalledAndTheHeaderSaysWhatIsErasedAndPrepared() throws IOException, UnusableFileException {
+        assertThat(playbook(upstream("aws.yaml")).at("/vars/ha_cluster_install_cloud_agents").booleanValue()).isTrue();
+        assertThat(new AnsibleExporter().export(upstream("plain.yaml"), ExportOptions.DEFAULT).text())
+                .contains("# The role erases each resource", "standby", "opens no ports", "--format hosts").doesNotContain("cloud_agents");
     }
 }

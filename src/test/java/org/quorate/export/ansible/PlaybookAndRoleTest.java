@@ -121,6 +121,14 @@ class PlaybookAndRoleTest {
         assertThat(play(imported.design()).at("/pre_tasks/2/ansible.builtin.assert/that/0").asText()).startsWith("ha_cluster_sbd_enabled");
     }
 
+    /// crm_simulate fences such a node, because it has never been seen.
+    @Test
+    void thePlayStopsIfARemoteNodeWouldJoinDisabled() throws IOException {
+        Designs disabled = cluster().remote("far").meta("far", "target-role", "Stopped");
+        assertThat(leftOut(disabled)).singleElement().asString().contains("far", "fences");
+        assertThat(play(disabled.design()).at("/pre_tasks/2/ansible.builtin.assert/that").toString()).isEqualTo("[\"false\"]");
+    }
+
     @Test
     void changesThatTheRoleMakesAreListed() {
         assertThat(leftOut(cluster().sbd())).singleElement().asString().contains("auto_tie_breaker=1");

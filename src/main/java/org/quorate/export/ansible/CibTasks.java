@@ -1,0 +1,126 @@
+package org.quorate.export.ansible;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Remote;
+import org.quorate.export.ansible.AnsibleText.Expression;
+import org.quorate.export.pcs.command.PcsPlan.Part;
+import org.quorate.export.pcs.command.PcsPlanner;
+import org.quorate.export.pcs.command.PcsVersion;
+import org.quorate.export.pcs.command.Roles;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.Secrets;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Spelling;
+import org.quorate.export.pcs.command.Step;
+import org.quorate.model.ElementId;
+
+/// Writes the tasks that add what the role has no variables for. Each task changes the CIB in one step.
+///
+/// @param rest the steps that the role does not carry out
+record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion version, AnsibleText text) {
+    private static final String GUEST_OPTION = "CIB_file=work.xml crm_resource --resource=%s --meta %s";
+
+    /// The watchdog timeout comes first and alone, so that no failure of another task leaves watchdog fencing off.
+    List<Object> tasks() {
+        List<Object> tasks = new ArrayList<>();
+        task("Set the watchdog timeout", parts(WatchdogTimeout::isSetBy), List.of()).ifPresent(tasks::add);
+        task("Add settings that the role does not support", parts(step -> !WatchdogTimeout.isSetBy(step) && stage(step) == 0),
+                guestOptions(0)).ifPresent(tasks::add);
+        for (int stage : IntStream.rangeClosed(1, joins.size()).toArray()) {
+            tasks.add(joins.get(stage - 1).check(facts));
+            task("Add the remote and guest nodes, and what needs them", parts(step -> stage(step) == stage), guestOptions(stage))
+                    .ifPresent(tasks::add);
+        }
+        return tasks;
+    }
+
+    /// Returns the number of the join that creates an object, or 0 if it is created before the first.
+    static int stage(List<Join> joins, ElementId object) {
+        return stageOfFirst(joins, join -> join.objects().contains(object));
+    }
+
+    private int stage(Step step) {
+        if (addsGuest(step)) {
+            return stageOfFirst(joins, join -> join.nodes().stream().anyMatch(node -> step.from().contains(node.resource().id())));
+        }
+        return step.from().stream().mapToInt(object -> stage(joins, object)).max().orElse(0);
+    }
+
+    private static int stageOfFirst(List<Join> joins, Predicate<Join> test) {
+        return IntStream.range(0, joins.size()).filter(index -> test.test(joins.get(index))).findFirst().orElse(-1) + 1;
+    }
+
+    static boolean addsGuest(Step step) {
+        return step instanceof Step.Say(var words, _) && words.size() > 2
+                && words.subList(0, 3).equals(List.of("cluster", "node", "add-guest"));
+    }
+
+    /// A VM that is created from XML would be a guest node at once. It therefore lacks `remote-node` until it has been checked.
+    private List<String> guestOptions(int stage) {
+        List<Step> additions = parts(CibTasks::addsGuest).stream().flatMap(part -> part.steps().stream()).toList();
+        List<String> lines = new ArrayList<>();
+        for (Remote guest : facts.remotes().stream().filter(Join::isGuest).toList()) {
+            ElementId vm = guest.resource().id();
+            if (additions.stream().anyMatch(step -> step.from().contains(vm))) {
+                continue;
+            }
+            String resource = ShellQuoting.word(guest.resource().name());
+            if (stage == stage(joins, vm)) {
+                lines.add(GUEST_OPTION.formatted(resource, "--delete-parameter=remote-node"));
+            }
+            if (stage == stageOfFirst(joins, join -> join.nodes().contains(guest))) {
+                lines.add(GUEST_OPTION.formatted(resource,
+                        "--set-parameter=remote-node --parameter-value=" + ShellQuoting.word(guest.node().name())));
+            }
+        }
+        return lines;
+    }
+
+    private List<Part> parts(Predicate<Step> selected) {
+        return rest.stream().map(part -> part.withSteps(part.steps().stream().filter(selected).toList()))
+                .filter(part -> !part.steps().isEmpty()).toList();
+    }
+
+    private Optional<Object> task(String name, List<Part> parts, List<String> lastCommands) {
+        if (parts.isEmpty() && lastCommands.isEmpty()) {
+            return Optional.empty();
+        }
+        Secrets secrets = PcsPlanner.secrets(parts);
+        Spelling spelling = new Spelling("pcs -f work.xml", "CIB_file=work.xml cibadmin --modify --allow-create -o %s --xml-text %s",
+                "# %s", true, secrets, version);
+        ScriptText script = new ScriptText();
+        script.lines("""
+                umask 077
+                cd "$(mktemp -d)"
+                trap 'rm -rf "$PWD"' EXIT
+                cibadmin --query >before.xml
+                cp before.xml work.xml""");
+        if (version.hasRoleVariables()) {
+            Roles.VARIABLES.forEach(script::line);
+        }
+        if (!secrets.names().isEmpty()) {
+            script.line("in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
+        }
+        script.parts(parts, spelling, "");
+        lastCommands.forEach(script::line);
+        script.lines("""
+
+                crm_diff --no-version --original before.xml --new work.xml >diff.xml || [[ $? == 1 ]]
+                if [[ -s diff.xml ]]; then cibadmin --patch --xml-file diff.xml; fi""");
+        Map<String, Object> task = ShellTask.of(name, List.of(script.result(List.of()).text()), "run_once", true);
+        if (!secrets.names().isEmpty()) {
+            Map<String, Object> environment = new LinkedHashMap<>();
+            secrets.variables().forEach((secret, variable) -> environment.put(variable, new Expression(text.variable(secret))));
+            task.put("environment", environment);
+            task.put("no_log", true);
+        }
+        return Optional.of(task);
+    }
+}

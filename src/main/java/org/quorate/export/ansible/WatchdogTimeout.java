@@ -1,0 +1,45 @@
+package org.quorate.export.ansible;
+
+import static org.quorate.export.ansible.AnsibleText.map;
+
+import java.util.List;
+import java.util.Map;
+import org.quorate.analysis.Durations;
+import org.quorate.export.ansible.AnsibleText.Expression;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Step;
+import org.quorate.model.Cluster;
+import org.quorate.model.OptionHistory;
+
+/// Keeps watchdog fencing on if the role fails. The role unsets the timeout early in each run, and never sets it again.
+///
+/// Source: tasks/shell_pcs/sbd.yml of linux-system-roles/ha_cluster 1.32.1
+final class WatchdogTimeout {
+    static final String PROPERTY = "stonith-watchdog-timeout";
+    private static final String FUNCTIONS = "ansible/watchdog-timeout.bash";
+
+    private WatchdogTimeout() {
+    }
+
+    static boolean isSetBy(Step step) {
+        return step instanceof Step.Insert insert && insert.needsSbd();
+    }
+
+    static Map<String, Object> taskBeforeRole() {
+        return ShellTask.query("Note the watchdog timeout, which the role unsets",
+                List.of(ShellTask.read(FUNCTIONS), "print_timeouts " + ShellQuoting.words(OptionHistory.spellings(PROPERTY))),
+                "earlier_watchdog_timeouts", "check_mode", false);
+    }
+
+    /// A cluster that had no timeout gets none, because Pacemaker exits if it has one while sbd is not running.
+    static List<Object> tasksAfterFailure(Cluster cluster) {
+        long millis = OptionHistory.spellings(PROPERTY).stream().flatMap(name -> cluster.property(name).stream()).findFirst()
+                .flatMap(Durations::millis).orElse(0L);
+        Map<String, Object> restore = ShellTask.of("Restore the watchdog timeout",
+                List.of(ShellTask.read(FUNCTIONS), "restore_timeouts " + Math.ceilDiv(millis, 1000)),
+                "when", "ha_cluster_sbd_enabled | d(false) | bool", "throttle", 1,
+                "environment", map("EARLIER_TIMEOUTS", new Expression("earlier_watchdog_timeouts.stdout")));
+        return List.of(restore, map("name", "Stop after the failure of the role", "ansible.builtin.fail",
+                map("msg", "The role has failed. Correct the error above, and run the playbook again.")));
+    }
+}
