@@ -20,15 +20,17 @@ final class ClusterHosts {
     private final Playbook playbook;
     private final Usage usage;
     private final Inventory inventory;
+    private final List<VariableFile> files;
     private final List<YamlNode> plays;
     private final Map<String, Variable> hosts = new LinkedHashMap<>();
-    private final List<List<YamlNode>> scopesOfHosts = new ArrayList<>();
+    private final Map<String, List<YamlNode>> scopesOfHosts = new LinkedHashMap<>();
 
     ClusterHosts(List<YamlNode> documents, List<VariableFile> files, Playbook playbook, Usage usage) {
         this.playbook = playbook;
         this.usage = usage;
+        this.files = files;
         inventory = new Inventory(documents, files);
-        List<YamlNode> withRole = playsWith(documents, ClusterHosts::namesRole);
+        List<YamlNode> withRole = playsWith(documents, Play::namesRole);
         plays = withRole.isEmpty() ? playsWith(documents, Playbook::hasRoleVariables) : withRole;
         if (!inventory.hosts().isEmpty()) {
             usage.attempt(AFFECTED, this::readInventory);
@@ -48,13 +50,12 @@ final class ClusterHosts {
     /// Returns the mappings of variables that apply to each node, by precedence. Without an inventory, a play is taken to name groups.
     List<List<YamlNode>> scopes() {
         if (!inventory.hosts().isEmpty()) {
-            return scopesOfHosts;
+            return List.copyOf(scopesOfHosts.values());
         }
-        List<YamlNode> scopes = new ArrayList<>();
+        List<YamlNode> scopes = new ArrayList<>(plays.isEmpty() ? List.of() : new Play(plays.getLast()).scopes(files));
         List<String> groups = new ArrayList<>();
-        for (YamlNode play : plays) {
-            play.get("vars").ifPresent(scopes::add);
-            pattern(play).ifPresent(pattern -> groups.addAll(pattern.terms()));
+        if (!files.isEmpty()) {
+            plays.forEach(play -> pattern(play).ifPresent(pattern -> groups.addAll(pattern.terms())));
         }
         inventory.inGroupFiles(groups.stream().distinct().sorted().toList().reversed()).forEach(scopes::add);
         return List.of(scopes);
@@ -85,7 +86,7 @@ final class ClusterHosts {
             pattern(play).ifPresent(pattern -> {
                 pattern.unmatchedIn(inventory).forEach(term -> usage.warn(pattern.line(),
                         "%s matches no host or group of the inventory. Check the imported nodes.".formatted(term)));
-                pattern.hostsIn(inventory).forEach(host -> add(host, play.get("vars")));
+                pattern.hostsIn(inventory).forEach(host -> add(host, new Play(play).scopes(files)));
             });
         }
         if (hosts.isEmpty()) {
@@ -94,7 +95,7 @@ final class ClusterHosts {
     }
 
     private void inferFromVariables() {
-        inventory.inGroupsWith(ClusterHosts::configuresCluster).forEach(host -> add(host, Optional.empty()));
+        inventory.inGroupsWith(ClusterHosts::configuresCluster).forEach(host -> add(host, List.of()));
         List<String> others = inventory.hosts().stream().filter(host -> !hosts.containsKey(host))
                 .filter(host -> inventory.variablesOf(host).stream().noneMatch(Playbook::removesCluster)).toList();
         if (!others.isEmpty()) {
@@ -115,14 +116,14 @@ final class ClusterHosts {
         }
     }
 
-    private void add(String host, Optional<YamlNode> playVariables) {
+    private void add(String host, List<YamlNode> playVariables) {
         inventory.refuseRange(host);
         List<YamlNode> scopes = new ArrayList<>(inventory.variablesOf(host));
-        playVariables.ifPresent(scopes::addFirst);
+        scopes.addAll(0, playVariables);
         if (variable("ha_cluster_cluster_present", scopes).isTrue(true)) {
             inventory.entriesOf(host).forEach(entry -> entry.key().use());
             hosts.put(host, variable(SETTINGS, scopes));
-            scopesOfHosts.add(scopes);
+            scopesOfHosts.put(host, scopes);
         }
     }
 
@@ -145,10 +146,6 @@ final class ClusterHosts {
         Stream<YamlNode> values = node.entries().values().stream().filter(entry -> !entry.key().text().matches("hosts|tags"))
                 .map(YamlNode.Entry::value);
         return part.test(node) || Stream.concat(values, node.items().stream()).anyMatch(child -> contains(child, part));
-    }
-
-    private static boolean namesRole(YamlNode node) {
-        return node.text().matches("(?:\\S*[./])?ha_cluster");
     }
 
     private static boolean configuresCluster(YamlNode variables) {

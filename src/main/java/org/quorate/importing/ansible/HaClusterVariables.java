@@ -48,6 +48,16 @@ public final class HaClusterVariables {
         return ROLE.matcher(playbook).replaceAll("role");
     }
 
+    /// Returns the files that the plays of a text name in `vars_files`, as they are written. Lists of alternatives are omitted.
+    public static List<String> variableFiles(String text) {
+        try {
+            return Play.in(YamlDocuments.parse(text).roots()).stream().flatMap(play -> play.variableFiles().stream())
+                    .filter(name -> !name.isCollection() && !Templates.isTemplate(name)).map(YamlNode::text).toList();
+        } catch (UnreadableException notYaml) {
+            return List.of();
+        }
+    }
+
     public static CibDraft read(String text) {
         CibDraft draft = new CibDraft();
         Usage usage = new Usage(draft);
@@ -60,7 +70,7 @@ public final class HaClusterVariables {
         }
         List<YamlNode> roots = new ArrayList<>(documents.roots());
         List<VariableFile> files = VariableFile.takeFrom(roots);
-        List<List<YamlNode>> scopes = files.isEmpty() ? List.of() : scopesOfNodes(roots, files);
+        List<List<YamlNode>> scopes = scopesOfNodes(roots, files);
         List<YamlNode> used = new ArrayList<>(roots);
         boolean hasUnusedVariables = false;
         for (VariableFile file : files) {
@@ -68,7 +78,7 @@ public final class HaClusterVariables {
                 used.add(file.variables());
             } else if (Playbook.hasRoleVariables(file.variables()) && !Playbook.removesCluster(file.variables())) {
                 hasUnusedVariables = true;
-                usage.warn(file.variables().line(), "This file is not imported, because its group or host has no known cluster node.");
+                usage.warn(file.variables().line(), "This file is not imported, because it applies to no known cluster node.");
             }
         }
         Playbook playbook = new Playbook(used, scopes.isEmpty() ? List.of() : scopes.getFirst(), usage);
@@ -93,6 +103,10 @@ public final class HaClusterVariables {
             }
         });
         new RoleTasks(playbook, usage).run(members, draft);
+        if (!scopes.isEmpty() && scopes.getFirst().stream().anyMatch(VariableFile::isVault)) {
+            UnreadSources.markUnknownParts(playbook, draft);
+        }
+        new UnreadSources(files, usage).warn(roots);
         playbook.warnOfUnknownVariables();
         usage.finish(documents, text);
         return draft;

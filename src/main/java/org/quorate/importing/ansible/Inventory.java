@@ -101,15 +101,36 @@ final class Inventory {
         return Stream.concat(byGroup.stream(), byHost).distinct().toList();
     }
 
-    /// The mappings of variables that apply to a host, by precedence: its own, then child groups before their parents.
+    /// The mappings of variables that apply to a host, by precedence: its own, then groups by depth, priority and name.
     /// Any file in `group_vars` overrides the group variables in the inventory. Source: Ansible, "Understanding variable precedence"
     List<YamlNode> variablesOf(String host) {
         List<String> own = groups.keySet().stream().filter(name -> hostsOf(name).contains(host)).toList();
-        Comparator<String> byDepth =
-                Comparator.comparingLong(name -> own.stream().filter(other -> descendants(other).contains(name)).count());
-        List<String> sorted = own.stream().sorted(byDepth.thenComparing(Comparator.naturalOrder()).reversed()).toList();
+        Map<String, Integer> depths = depths(own);
+        Comparator<String> byDepth = Comparator.comparingInt(name -> depths.getOrDefault(name, 0));
+        List<String> sorted = own.stream()
+                .sorted(byDepth.thenComparingInt(this::priority).thenComparing(Comparator.naturalOrder()).reversed()).toList();
         return Stream.of(ownVariables(host), inGroupFiles(sorted), sorted.stream().flatMap(name -> group(name).variables().stream()))
                 .flatMap(each -> each).toList();
+    }
+
+    /// The depth of a group is its longest path from `all`. Ansible refuses a loop of groups; here, their number limits the path.
+    private Map<String, Integer> depths(List<String> names) {
+        Map<String, Integer> depths = new HashMap<>();
+        List<String> level = List.of(ALL);
+        for (int depth = 0; depth <= names.size() && !level.isEmpty(); depth++) {
+            for (String name : level) {
+                depths.put(name, depth);
+            }
+            level = level.stream().flatMap(name -> group(name).children().stream())
+                    .filter(child -> !child.equals(ALL) && names.contains(child)).distinct().toList();
+        }
+        return depths;
+    }
+
+    /// Ansible reads the priority only from the inventory itself, not from `group_vars`.
+    private int priority(String name) {
+        return group(name).variables().stream().flatMap(variables -> variables.get("ansible_group_priority").stream()).map(YamlNode::text)
+                .filter(text -> text.matches("[-+]?\\d{1,9}")).findFirst().map(Integer::parseInt).orElse(1);
     }
 
     /// The variables in `group_vars` that apply to the members of some groups, by precedence.

@@ -28,6 +28,9 @@ final class Playbook {
     private final List<YamlNode> precedence;
     private final Map<String, Definition> roleVariables = new LinkedHashMap<>();
     private final Map<String, List<YamlNode.Entry>> definitions = new HashMap<>();
+    private final boolean callsRole;
+    /// The mappings of variables that a play gives to the role.
+    private final Set<YamlNode> reachingRole = new HashSet<>();
     private final Set<String> facts = new HashSet<>();
     private final Map<List<YamlNode>, Templates> templates = new HashMap<>();
 
@@ -43,6 +46,10 @@ final class Playbook {
     Playbook(List<YamlNode> documents, List<YamlNode> precedence, Usage usage) {
         this.usage = usage;
         this.precedence = precedence;
+        List<Play> callers = Play.in(documents).stream().filter(play -> play.roleCall().isPresent()).toList();
+        callsRole = !callers.isEmpty();
+        callers.forEach(play -> reachingRole.addAll(play.scopes(List.of())));
+        precedence.forEach(this::define);
         for (YamlNode document : documents) {
             define(document);
             collect(document, "", List.of(), document.kind() == YamlNode.Kind.SEQUENCE);
@@ -59,8 +66,14 @@ final class Playbook {
 
     /// A template has the values that its variables have for the node, wherever the template is written.
     private List<YamlNode> scopes(Definition definition) {
-        return (definition.inPlay() ? Stream.concat(definition.scopes().stream(), precedence.stream())
+        boolean isRanked = precedence.contains(definition.scopes().getFirst());
+        return (definition.inPlay() && !isRanked ? Stream.concat(definition.scopes().stream(), precedence.stream())
                 : Stream.concat(precedence.stream(), definition.scopes().stream())).toList();
+    }
+
+    /// @param name without the prefix `ha_cluster_`
+    boolean defines(String name) {
+        return roleVariables.containsKey(name);
     }
 
     boolean hasVariables() {
@@ -129,8 +142,13 @@ final class Playbook {
         }
     }
 
-    /// The variables of a play override those of an inventory, and these follow the precedence. Otherwise the later one is used.
+    /// The precedence decides between two definitions. If it has neither, the later one is used.
     private void addRoleVariable(String name, Definition later) {
+        if (later.inPlay() && callsRole && !reachingRole.contains(later.scopes().getFirst()) && !HOST_VARIABLE.matcher(name).matches()) {
+            usage.warn(later.entry().key().line(), "%s%s is not imported, because it is set for another play, task or role. %s"
+                    .formatted(PREFIX, name, "If ha_cluster uses it, move it to the vars of that role's play."));
+            return;
+        }
         Definition earlier = roleVariables.putIfAbsent(name, later);
         if (earlier != null) {
             boolean keepsEarlier = rank(earlier) > rank(later);
@@ -145,7 +163,9 @@ final class Playbook {
 
     /// The higher rank overrides the lower. It is 0 if the definition is not known to apply to the first node.
     private int rank(Definition definition) {
-        return definition.inPlay() ? precedence.size() + 1 : precedence.reversed().indexOf(definition.scopes().getFirst()) + 1;
+        int rank = precedence.reversed().indexOf(definition.scopes().getFirst()) + 1;
+        boolean isForWrappingRole = rank == 0 && definition.inPlay() && !callsRole;
+        return isForWrappingRole ? precedence.size() + 1 : rank;
     }
 
     static boolean hasPlay(List<YamlNode> documents) {

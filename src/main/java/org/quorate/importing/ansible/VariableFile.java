@@ -7,16 +7,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// A file in `group_vars` or `host_vars`. Only its path names its group or host, so [#labelled] appends that to the text, as a YAML
+/// A file in `group_vars`, `host_vars` or `vars_files`. Only its path names its owner, so [#labelled] appends that to the text, as a YAML
 /// document. The text is then recognised by its content like any other input, and its line numbers stay valid.
 public final class VariableFile {
 
     private static final String LABEL = "quorate_variables_of";
+    private static final String VAULT = "quorate_vault";
+    /// The text that stands for an encrypted file.
+    public static final String VAULT_TEXT = VAULT + ": true\n";
     private static final String LABEL_START = "\n--- {" + LABEL + ": ";
 
     /// The kind of object that a file is named after.
     public enum Owner {
-        GROUP, HOST
+        GROUP, HOST,
+        /// A play names the file in `vars_files`.
+        PLAY
     }
 
     private final Owner owner;
@@ -31,7 +36,7 @@ public final class VariableFile {
         this.variables = variables;
     }
 
-    /// @param name             of the group or host
+    /// @param name             of the group or host, or as the play writes it
     /// @param isBesidePlaybook false if the file is in the folder of the inventory
     /// @param position         unique; the higher of two files with the same name overrides the lower
     public static String labelled(String text, Owner owner, String name, boolean isBesidePlaybook, int position) {
@@ -64,6 +69,10 @@ public final class VariableFile {
             }
         }
         return new ArrayList<>(files.reversed().values());
+    }
+
+    static boolean isVault(YamlNode variables) {
+        return variables.get(VAULT).isPresent();
     }
 
     boolean isOf(Owner kind, String other) {

@@ -1,6 +1,7 @@
 package org.quorate.importing.source;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.FileProblem;
@@ -22,7 +24,7 @@ import org.quorate.importing.ansible.VariableFile;
 import org.quorate.importing.ansible.VariableFile.Owner;
 import org.quorate.platform.FileNames;
 
-/// Reads the files that Ansible finds by itself beside a playbook and its inventory: `group_vars` and `host_vars`.
+/// Reads the files that Ansible finds by itself beside a playbook and its inventory: `group_vars`, `host_vars` and `vars_files`.
 ///
 /// Source: Ansible, "Organizing host and group variables"; `DataLoader.find_vars_files`
 final class AnsibleFolder {
@@ -30,6 +32,11 @@ final class AnsibleFolder {
     /// Ansible reads only the first of these that exists for a name.
     private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
     private static final List<String> INVENTORY_FOLDERS = List.of("inventory", "inventories");
+    /// A relative path that stays inside its folder, and is valid on every system.
+    private static final Pattern INNER_PATH = Pattern.compile("(?!/|.*\\.\\.)[\\w./+@-]+");
+    private static final Pattern ROLE_VARIABLE = Pattern.compile("\\bha_cluster_\\w+[\"']?\\s*[:=]|(?m)^ha_cluster:");
+    private static final Pattern OTHER_PRECEDENCE =
+            Pattern.compile("(?m)^(?:hash_behaviour\\s*[=:]\\s*merge|(?:precedence|playbook_vars_root|vars_plugins_enabled)\\s*[=:])");
     /// Links can form a loop.
     private static final int DEEPEST = 8;
 
@@ -49,6 +56,9 @@ final class AnsibleFolder {
             found.readInventoryFolder(folder);
         }
         found.readVariables(folder, true);
+        found.readFilesOfPlays(folder, own);
+        found.warnOfRoles(folder);
+        found.warnOfSettings(folder.resolve("ansible.cfg"));
         boolean usesRole = Stream.concat(own.stream(), found.files.stream()).anyMatch(file -> file.text().contains("ha_cluster"));
         return usesRole ? new Source(found.files, found.told) : new Source(List.of(), List.of());
     }
@@ -86,7 +96,7 @@ final class AnsibleFolder {
     }
 
     private void readVariables(Path folder, boolean isBesidePlaybook) throws IOException, UnusableFileException {
-        for (Owner owner : Owner.values()) {
+        for (Owner owner : List.of(Owner.GROUP, Owner.HOST)) {
             Path parent = folder.resolve(owner == Owner.GROUP ? "group_vars" : "host_vars");
             for (Path path : entries(parent)) {
                 String name = nameOf(path).replaceFirst("\\.(?:ya?ml|json)$", "");
@@ -103,11 +113,56 @@ final class AnsibleFolder {
         }
     }
 
+    /// The reader of the playbook warns of each entry that is not read here. Newer versions of Ansible prefer a file in `vars`.
+    private void readFilesOfPlays(Path folder, List<NamedText> own) throws IOException, UnusableFileException {
+        for (String name : own.stream().flatMap(file -> HaClusterVariables.variableFiles(file.text()).stream()).distinct().toList()) {
+            if (!INNER_PATH.matcher(name).matches()) {
+                continue;
+            }
+            Path relative = Path.of(name).normalize();
+            if (Files.isRegularFile(folder.resolve(relative)) && !Files.exists(folder.resolve("vars").resolve(relative))) {
+                add(folder.resolve(relative), Owner.PLAY, name, true);
+            }
+        }
+    }
+
+    /// Ansible gives the variables of each role in a play to the other roles, too.
+    private void warnOfRoles(Path folder) throws IOException {
+        for (Path role : entries(folder.resolve("roles"))) {
+            if (Files.isDirectory(role.resolve("tasks/shell_pcs"))) {
+                continue; // the role ha_cluster itself
+            }
+            for (String part : List.of("defaults", "vars", "meta", "tasks")) {
+                for (Path file : filesIn(role.resolve(part), 0)) {
+                    if (mentions(file, ROLE_VARIABLE)) {
+                        warn(file, "The ha_cluster variables of this file are not imported, because Quorate does not read roles. "
+                                + "Move them to the play, or import the output of ha_cluster_info.");
+                    }
+                }
+            }
+        }
+    }
+
+    private void warnOfSettings(Path file) throws IOException {
+        if (mentions(file, OTHER_PRECEDENCE)) {
+            warn(file, "This file changes how Ansible combines variables, but Quorate uses the default precedence. "
+                    + "Compare the design with the cluster, or import the output of ha_cluster_info.");
+        }
+    }
+
+    private static boolean mentions(Path file, Pattern pattern) throws IOException {
+        return Files.isRegularFile(file) && Files.size(file) <= Source.MAX_BYTES
+                && pattern.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find();
+    }
+
     private void add(Path file, Owner owner, String name, boolean isBesidePlaybook) throws IOException, UnusableFileException {
         String text = text(file);
         if (VariableFile.isEncrypted(text)) {
             warn(file, "This file is not read, because Ansible Vault has encrypted it. "
-                    + "An attribute that uses one of its variables becomes a named secret.");
+                    + "An attribute that uses one of its variables becomes a named secret. "
+                    + "It may also set ha_cluster variables, so the parts that no other file describes are unknown.");
+            files.add(new NamedText(FileNames.of(file),
+                    VariableFile.labelled(VariableFile.VAULT_TEXT, owner, name, isBesidePlaybook, files.size())));
         } else if (!text.lines().allMatch(line -> line.matches("\\s*(?:---\\s*|\\.\\.\\.\\s*)?(?:#.*)?"))) {
             files.add(new NamedText(FileNames.of(file), VariableFile.labelled(text, owner, name, isBesidePlaybook, files.size())));
         }

@@ -164,6 +164,8 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
             }
         }
         Source ansible = AnsibleFolder.read(folder, sources.stream().flatMap(source -> source.files().stream()).toList());
+        // A file of vars_files can lie in the folder itself.
+        sources.removeIf(source -> ansible.files().stream().anyMatch(file -> file.name().equals(source.files().getFirst().name())));
         ansible.files().forEach(file -> sources.add(new Source(List.of(file), List.of())));
         told.addAll(ansible.told());
         Source all = together(sources);
