@@ -5,7 +5,7 @@ unreadable() {
     echo "Start the cluster, or remove $saved, and run the playbook again." >&2
     exit 1
 }
-# cibadmin can exit with the same code if it finds no match, and if it cannot connect.
+# A query can exit with the same code if it finds no match, and if it cannot connect.
 no_match=105
 if ! cibadmin --query >/dev/null 2>&1; then
     [[ -e $saved ]] || exit 0

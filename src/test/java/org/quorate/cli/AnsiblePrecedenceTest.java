@@ -123,6 +123,12 @@ class AnsiblePrecedenceTest {
     }
 
     @Test
+    void theQueriesOfAnExportedPlaybookGetNoWarning() throws IOException {
+        write("site.yml", Answer.to("export", "src/test/resources/cases/upstream/plain.yaml", "--format", "ansible").out());
+        assertThat(imported(folder).err()).contains("Imported 3 cluster nodes").doesNotContain("cluster command", "not imported");
+    }
+
+    @Test
     void aWrappingRoleAndAnotherPrecedenceAreNamed() throws IOException {
         write("hosts.yml", HOSTS);
         write("site.yml", PLAY + "  roles: [cluster]\n  vars:\n    ha_cluster_cluster_name: fir\n- import_playbook: more.yml\n");

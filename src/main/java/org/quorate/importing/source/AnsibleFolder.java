@@ -119,7 +119,7 @@ final class AnsibleFolder {
             if (!INNER_PATH.matcher(name).matches()) {
                 continue;
             }
-            Path relative = Path.of(name).normalize();
+            String relative = name.replaceFirst("^(?:\\./+)+", "");
             if (Files.isRegularFile(folder.resolve(relative)) && !Files.exists(folder.resolve("vars").resolve(relative))) {
                 add(folder.resolve(relative), Owner.PLAY, name, true);
             }
