@@ -55,7 +55,11 @@ public final class CorosyncChange {
         start = new ClusterStart(Math.max(old.sbd().startDelay(), now.sbd().startDelay()) / 1000);
     }
 
+    /// Of the setup, the commands need only a new quorum device.
     private static CorosyncChange of(Design before, Design after) {
+        if (before.topology().quorumDevice().isPresent() || after.topology().quorumDevice().isEmpty()) {
+            return new CorosyncChange(before, after, Optional.empty());
+        }
         Adapted later = Adapted.of(after, Optional.empty());
         return new CorosyncChange(before, after, PcsPlanner.setup(later.design().topology(), later.version()));
     }

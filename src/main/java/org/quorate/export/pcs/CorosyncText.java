@@ -24,6 +24,7 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
             STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
             JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push");
 
+    static final String WHY_FORCED = "pcs needs --force, because it cannot read the CIB of a stopped cluster.";
     private static final String QNETD_PORT = "5403";
 
     /// For the header, below the list of functions.
@@ -94,11 +95,18 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
 
     /// Writes the commands of a function, and the function itself up to its first change.
     private void begin(String function) {
-        text.function(commandsOf(function), () -> change.commandsOf(function)
-                .forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words())))));
+        text.function(commandsOf(function), () -> change.commandsOf(function).forEach(this::write));
         text.lines("\n" + function + "() {");
         change.options().forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
         checks(function, change.addsDevice(function), function.equals(STOPPED));
+    }
+
+    private void write(Command command) {
+        boolean isForced = !command.live() && command.calls("cluster", "link", "add");
+        if (isForced) {
+            text.line(INDENTATION + "# " + WHY_FORCED);
+        }
+        text.inside(spelling.command("pcs", command.words(), isForced ? List.of("--force") : List.of()));
     }
 
     /// @param needsQnetd whether pcs fetches certificates from the qnetd host
@@ -107,6 +115,9 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         text.inside(List.of("require_cluster_nodes"));
         qnetdHost().filter(_ -> needsQnetd).ifPresent(host -> text.inside(spelling.command("require_qnetd", List.of(host, qnetdPort()))));
         text.inside(List.of("rehearse %s %s".formatted(commandsOf(function), isStopped ? "stopped" : "running")));
+        if (isStopped && !change.staysInMaintenance()) {
+            text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
+        }
     }
 
     private List<String> leavingWhileStopped() {
@@ -124,9 +135,6 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     void whileStopped(String function, List<String> leaving) {
         String endMaintenance = "pcs property set maintenance-mode=";
         String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();
-        if (!change.staysInMaintenance()) {
-            text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
-        }
         if (!leaving.isEmpty()) {
             ifStopped("Not finished. The nodes to be removed may be in standby. corosync.conf is unchanged.");
             text.inside(spelling.command("pcs", Stream.concat(Stream.of("node", "standby"), leaving.stream()).toList(), List.of()));

@@ -57,7 +57,7 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
     private void writeCommands(ScriptText text) {
         if (change.joinsStopped()) {
             text.line(INDENTATION
-                    + "# pcs needs --force, because it cannot read the CIB of a stopped cluster. join checks the hosts first.");
+                    + "# " + CorosyncText.WHY_FORCED + " join checks the hosts first.");
         }
         change.joining().forEach((name, addresses) -> {
             List<String> all = addresses.stream().map(address -> "addr=" + address).toList();

@@ -38,7 +38,8 @@ class CorosyncChangeTest {
         List<String> words = List.of(traits.split(" ", -1));
         StringBuilder text = new StringBuilder("quorate: 6\ncluster:\n  name: oak\n  nodes:\n");
         for (int node = 1; node <= Integer.parseInt(words.getFirst()); node++) {
-            text.append("    - {node: oak%d, addresses: [198.51.100.%d]}\n".formatted(node, node));
+            String second = words.contains("second-link") ? ", 203.0.113." + node : "";
+            text.append("    - {node: oak%d, addresses: [198.51.100.%d%s]}\n".formatted(node, node, second));
         }
         text.append("  resources: [{primitive: app, agent: 'ocf:pacemaker:Dummy'}]\n");
         for (String word : words.subList(1, words.size())) {
@@ -54,6 +55,7 @@ class CorosyncChangeTest {
                 case "sideways" -> "  corosync: {totem: {link_mode: sideways}}\n";
                 case "encrypted" -> "  corosync: {totem: {crypto_cipher: aes256, crypto_hash: sha256}}\n";
                 case "plain" -> "  corosync: {totem: {crypto_cipher: none, crypto_hash: none}}\n";
+                case "second-link" -> "";
                 default -> throw new IllegalArgumentException(word);
             });
         }
@@ -141,6 +143,17 @@ class CorosyncChangeTest {
     void nodesLeaveWithoutPassingAnEvenNumber() throws UnusableFileException {
         assertThat(script("5 watchdog", "3 watchdog")).contains("pcs cluster node remove oak4 oak5");
         assertThat(script("3 watchdog", "2 watchdog device")).containsSubsequence("quorum device add", "cluster node remove oak3");
+    }
+
+    @Test
+    void aNewLinkWaitsForTheNodeThatLeavesAStoppedCluster() throws UnusableFileException {
+        assertThat(script("3 watchdog", "2 watchdog second-link")).containsSubsequence("outage_commands() {", "node remove oak3",
+                "pcs cluster link add oak1=203.0.113.1 oak2=203.0.113.2 --force");
+    }
+
+    @Test
+    void joinReadsMaintenanceModeBeforeItsFirstChange() throws UnusableFileException {
+        assertThat(script("3 watchdog", "4 watchdog")).containsSubsequence("is_in_maintenance", "prepare_for_joining");
     }
 
     @Test
