@@ -135,4 +135,9 @@ public final class ElementEntries {
                     .collect(Collectors.joining(", ", "{", "}"));
         };
     }
+
+    /// An import creates such a machine for each node. It may be any machine of another design.
+    public static boolean hasOnlyName(PhysicalElement element) {
+        return Set.of("id", "name").containsAll(of(element).keySet());
+    }
 }

@@ -290,8 +290,7 @@ public final class Comparison {
 
     /// The same for variants of the two designs, such as those with hidden passwords.
     public ExportResult script(Design earlier, Design later, ExportOptions options) {
-        return ChangeScript.of(checker.described(earlier), checker.described(OperatorSettings.keep(kept, later)), changes, kept,
-                isOfCluster, options);
+        return ChangeScript.of(checker.described(earlier), checker.described(later), changes, kept, isOfCluster, options);
     }
 
     /// Returns the work that the script leaves to the administrator, in order.

@@ -5,11 +5,14 @@ new() {
     CURRENT_STEP="pcs ${*//@$SALT:/@}"
     CURRENT_STEP=${CURRENT_STEP//[^[:print:]]/?}
     progress "$CURRENT_STEP"
-    # pcs refuses to add a remote or guest node that has an entry, as after a standby or an earlier removal.
-    if is_change && [[ "${*:1:3}" == 'cluster node add-'* ]]; then
+    # pcs cannot add a remote or guest node that has an entry, as after a standby. Since 0.11.9, it cannot remove one.
+    if is_change && [[ "${*:1:3}" =~ ^cluster\ node\ (add|remove)- ]]; then
         must helper set-entries-aside new.xml entries.xml
         run_pcs "$@"
         must helper restore-entries new.xml entries.xml
+    elif is_change && [[ "${*:1:2}" == 'stonith remove' ]]; then
+        # Since 0.11.10, pcs refuses to remove the last fence device, although a later command creates another.
+        run_pcs --force "$@"
     else
         run_pcs "$@"
     fi

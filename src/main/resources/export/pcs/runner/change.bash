@@ -5,11 +5,7 @@ is_change() {
 }
 
 has_function() {
-    local each
-    for each in "${FUNCTIONS[@]}"; do
-        if [[ $each == "$1" ]]; then return 0; fi
-    done
-    return 1
+    contains "$1" "${FUNCTIONS[@]}"
 }
 
 # if_stopped MESSAGE: precedes commands of the script that change the cluster.
@@ -103,6 +99,8 @@ run_function() {
     FORMER=$START_DIR/former-$(date +%Y%m%dT%H%M%S)-${RUN_DIR##*-}.xml
     touch build.log approved
     printf '%s\n' "${HIDDEN[@]}" >hidden
+    printf '%s\0' "${RENAMED[@]}" >renamed
+    printf '%s\0' "${ENDED[@]}" >ended
     require_secrets_for "$1"
     case $1 in
         build | push | back) "$1_change" "${@:2}" ;;

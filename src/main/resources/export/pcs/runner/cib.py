@@ -1,15 +1,34 @@
 """The vocabulary of the CIB, and small functions on its XML."""
+import collections
 import os
 import re
 import xml.etree.ElementTree as ET
 
 # Whether a change script runs, rather than a guarded script
 IS_CHANGE = os.environ.get("BUILD") == "change"
+# Whether the run restores a saved configuration
+IS_ROLLBACK = bool(os.environ.get("BACK"))
+
+
+def read_table(name):
+    """Returns the words of each line in a data file of the runner."""
+    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), name)) as table:
+        return [line.split() for line in table if not line.startswith("#")]
+
+
+def read_words(name):
+    """Returns the array that the script has written into a file; empty if it has none."""
+    if not os.path.exists(name):
+        return []
+    with open(name, encoding="utf-8") as file:
+        return [word for word in file.read().split("\0") if word]
+
 
 # Properties that the cluster writes itself
 RUN_TIME_PROPERTIES = {"cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh"}
-# Options that operators switch in daily work
-SWITCHES = {"target-role", "is-managed", "maintenance", "standby", "maintenance-mode"}
+# Options that operators switch in daily work, each with the kind of its owner
+OPERATOR_SETTINGS = {tuple(words) for words in read_table("operator-settings.txt")}
+SWITCHES = {name for _, name in OPERATOR_SETTINGS}
 # Sets of name-value pairs, each with the prefix of its values in the plan
 SETS = {
     "instance_attributes": "",
@@ -81,15 +100,43 @@ def child(parent, tag):
     return ET.SubElement(parent, tag) if found is None else found
 
 
-def set_like(old_set, new_owner):
-    """Returns the set for a kept value. A value keeps the rule of its set, and gains none."""
-    rules = old_set.findall("rule")
-    for each in new_owner.findall(old_set.tag):
-        if each.get("id") == old_set.get("id") or not rules and each.find("rule") is None:
+def entry_of(configuration, name):
+    """Returns the entry of a node. That of a remote or guest node is created if necessary."""
+    nodes = child(configuration, "nodes")
+    found = [node for node in nodes if node.get("uname") == name]
+    return found[0] if found else ET.SubElement(nodes, "node", id=name, uname=name, type="remote")
+
+
+def count_ids(configuration):
+    """Counts the definitions of each id and the references to it."""
+    return collections.Counter(each.get("id") or each.get("id-ref") for each in configuration.iter())
+
+
+def set_like(present_set, present_owner, owner, ids):
+    """Returns the set for a kept value, which keeps the rule of its set and gains none.
+
+    If the id of the set is unchanged, a push cannot undo what an agent writes meanwhile. ids is from count_ids.
+    """
+    set_id, sets = present_set.get("id"), owner.findall(present_set.tag)
+    same = [each for each in sets if each.get("id") == set_id]
+    if same:
+        return same[0]
+    while set_id in ids:
+        set_id = f"{set_id}-kept"
+    # pcs edits only the first set of a node or resource, but agents look for their properties in a set of their own.
+    plain = [each for each in sets if is_plain(each) and is_plain(present_set) and owner.tag != "crm_config"]
+    for each in plain + [each for each in sets if each.get("id") == set_id]:
+        if ids[each.get("id")] < 2 and each.get("id") not in {known.get("id") for known in present_owner}:
+            each.set("id", set_id)
             return each
-    created = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
-    created.extend(rules)
+    created = ET.Element(present_set.tag, present_set.attrib, id=set_id)
+    created.extend(present_set.findall("rule"))
+    owner.insert(list(present_owner).index(present_set), created)
     return created
+
+
+def is_plain(values):
+    return set(values.keys()) == {"id"} and values.find("rule") is None
 
 
 def schema_version(schema):

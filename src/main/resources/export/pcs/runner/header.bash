@@ -22,6 +22,8 @@
 # and drop_xml. Instead of PCS, PHASES, NODES and FORCED, it defines:
 #   FUNCTIONS          the functions that can be called, in their order; the runner provides build, push and back
 #   HIDDEN             the names of the parameters that hold a secret in the old or the new design
+#   RENAMED            the kind, the old name and the new name of each renamed remote node, guest node and resource
+#   ENDED              the settings of operators that the runner does not keep, such as "node birch standby"
 #   for_joining        if cluster nodes join: the commands that must be applied first
 # If the user's profile describes agents that write node attributes, it also defines:
 #   OWN_WRITERS        further lines for attribute-writers.txt

@@ -12,6 +12,7 @@ import plan
 import prediction
 import reliance
 import removal
+import renames
 import retirement
 import status
 import waiting
@@ -42,8 +43,8 @@ COMMANDS = {
     "attributes": waiting.require_attributes,
     "new-nodes": joining.show_new_nodes,
     "new-connections": joining.show_new_connections,
-    "old-connections": joining.show_old_connections,
-    "address-advice": joining.show_address_advice,
+    "old-connections": renames.show_old_connections,
+    "address-advice": renames.show_address_advice,
     "describe-node": joining.describe_node,
     "pcsd-timeout": joining.show_pcsd_timeout,
     "joining": joining.write_for_joining,

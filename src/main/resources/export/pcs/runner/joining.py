@@ -10,7 +10,6 @@ import history
 import pcsd
 import sbd
 import status
-from masking import printable
 
 DEFAULT_PORT = "3121"
 PROBE_TIMEOUT = 3
@@ -131,26 +130,6 @@ def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
         if is_new and name not in ignored_nodes and (node.kind == "remote" or node.resource in running):
             is_unconnected = all_remain and socket_of(node) not in connected.values()
             print(name, node.address, node.port, "key" if is_unconnected else "port", sep="\n")
-
-
-def readdressed_nodes(old_file, new_file, state_file):
-    """Yields name and old description of each connected node that gets another address or port."""
-    new, running = read_nodes(new_file), running_resources(state_file)
-    for name, node in read_nodes(old_file).items():
-        if node.resource in running and name in new and socket_of(node) != socket_of(new[name]):
-            yield name, node
-
-
-def show_old_connections(old_file, new_file, state_file):
-    for name, node in readdressed_nodes(old_file, new_file, state_file):
-        print(name, node.address, node.port, sep="\n")
-
-
-def show_address_advice(old_file, new_file, state_file):
-    """Pacemaker only reloads the connection of a guest node for a new address, and a reload does not connect again."""
-    for name, node in readdressed_nodes(old_file, new_file, state_file):
-        end = f"{node.resource} has restarted" if node.kind == "guest" else "the push has finished"
-        print(printable(f"  ! {name} must answer at {node.address}, port {node.port}, until {end}, or it is fenced"))
 
 
 def describe_node(file, name):

@@ -33,11 +33,18 @@ wrong_usage() {
 
 # Succeeds if this run includes any of the given phases.
 phase() {
-    local wanted each
+    local wanted
     for wanted; do
-        for each in "${PHASES[@]}"; do
-            if [[ $each == "$wanted" ]]; then return 0; fi
-        done
+        if contains "$wanted" "${PHASES[@]}"; then return 0; fi
+    done
+    return 1
+}
+
+# contains WORD [ELEMENT]...
+contains() {
+    local each
+    for each in "${@:2}"; do
+        if [[ $each == "$1" ]]; then return 0; fi
     done
     return 1
 }

@@ -1,9 +1,10 @@
 """Keeps the values and constraints that agents write into the configuration. runtime-values.txt lists them."""
 import collections
 import copy
-import os
 import re
 import xml.etree.ElementTree as ET
+
+import cib
 
 TRUE = {"true", "on", "yes", "y", "1"}
 # The place of a value, by the tags of its owner and its set
@@ -19,8 +20,7 @@ Written = collections.namedtuple("Written", "pattern kind resource clone agent i
 
 
 def read_table():
-    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")) as table:
-        return [line.split() for line in table if not line.startswith("#")]
+    return cib.read_table("runtime-values.txt")
 
 
 def written_by(primitive, template, clone, table):
@@ -106,15 +106,14 @@ def keep(new, present, table):
     for key, value in leaving:
         writers.values[key].append(value)
     keep_remote_entries(new, present, writers)
-    # Counts the definitions of each id and the references to it.
-    ids = collections.Counter(each.get("id") or each.get("id-ref") for each in new.iter())
+    ids = cib.count_ids(new)
     for key, owner in owners_in(new).items():
         present_owner = present_owners.get(key, ET.Element(owner.tag))
         written = list(writers.pairs_of(present_owner))
         present_pairs = {(values.tag, pair.get("name")): pair for values, pair, _ in written}
         remove_copies(owner, key[1], writers, present_pairs, coming)
         for values, pair, _ in written:
-            set_like(values, present_owner, owner, ids).insert(list(values).index(pair), copy.deepcopy(pair))
+            cib.set_like(values, present_owner, owner, ids).insert(list(values).index(pair), copy.deepcopy(pair))
     keep_constraints(new, present, writers, present_writers)
 
 
@@ -149,30 +148,6 @@ def remove_copies(owner, owner_name, writers, present_pairs, coming):
         if is_initial and present.get("value") != pair.get("value"):
             print(f"  = {owner_name}: {name}={present.get('value')} was set by a resource agent and is kept")
         values.remove(pair)
-
-
-def set_like(present_set, present_owner, owner, ids):
-    """Returns the set for a kept value. If its id is unchanged, a push cannot undo what the agent writes meanwhile."""
-    set_id, sets = present_set.get("id"), owner.findall(present_set.tag)
-    same = [each for each in sets if each.get("id") == set_id]
-    if same:
-        return same[0]
-    while set_id in ids:
-        set_id = f"{set_id}-kept"
-    # pcs edits only the first set of a node or resource, but agents look for their properties in a set of their own.
-    plain = [each for each in sets if is_plain(each) and is_plain(present_set) and owner.tag != "crm_config"]
-    for each in plain + [each for each in sets if each.get("id") == set_id]:
-        if ids[each.get("id")] < 2 and each.get("id") not in {known.get("id") for known in present_owner}:
-            each.set("id", set_id)
-            return each
-    created = ET.Element(present_set.tag, present_set.attrib, id=set_id)
-    created.extend(present_set.findall("rule"))
-    owner.insert(list(present_owner).index(present_set), created)
-    return created
-
-
-def is_plain(values):
-    return set(values.keys()) == {"id"} and values.find("rule") is None
 
 
 def keep_constraints(new, present, writers, present_writers):

@@ -6,6 +6,7 @@ import xml.etree.ElementTree as ET
 
 import agents
 import cib
+import operators
 import runtime
 
 FIRST_SCHEMA_WITH_NEW_ROLES = [3, 7]
@@ -38,11 +39,14 @@ def start(old_file, new_file, *ids_and_names):
 def start_change(old_file, new_file):
     """Writes a work copy of the present configuration.
 
-    A constraint that an agent has written would block the replacement of its resource. completion.finish adds it again.
+    A ban, a move or a constraint that an agent has written would block the replacement of its resource.
+    completion.finish adds them again.
     """
     tree = cib.parse_with_comments(old_file)
     configuration = tree.find("configuration")
     runtime.remove_constraints(configuration, runtime.Writers(configuration, runtime.read_table()))
+    for constraint in operators.bans_and_moves(configuration):
+        configuration.find("constraints").remove(constraint)
     tree.write(new_file)
 
 

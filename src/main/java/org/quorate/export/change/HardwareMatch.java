@@ -62,12 +62,7 @@ public final class HardwareMatch {
         KINDS.reversed().forEach(kind -> findRenames(kind, earlierUsers, laterUsers));
         installed.addAll(onlyIn(after, before, laterUsers));
         removed.addAll(onlyIn(before, after, earlierUsers).reversed());
-        removed.removeIf(element -> element instanceof Machine && hasOnlyName(element));
-    }
-
-    /// An import creates such a machine for each node. It may be any machine of the other design.
-    public static boolean hasOnlyName(PhysicalElement element) {
-        return IDENTITY.containsAll(ElementEntries.of(element).keySet());
+        removed.removeIf(element -> element instanceof Machine && ElementEntries.hasOnlyName(element));
     }
 
     /// The new hardware, each object after those that it needs.
@@ -173,7 +168,7 @@ public final class HardwareMatch {
     /// Returns the hardware that one design has and the other would have listed. A design without racks says nothing about any rack, and
     /// one with only the names of machines, as after an import, lists only those of the cluster.
     private List<PhysicalElement> onlyIn(Topology own, Topology other, Map<ElementId, List<Element>> users) {
-        boolean hasOnlyNames = other.all(PhysicalElement.class).allMatch(HardwareMatch::hasOnlyName);
+        boolean hasOnlyNames = other.all(PhysicalElement.class).allMatch(ElementEntries::hasOnlyName);
         Set<ElementId> described = described(own, other, users);
         List<PhysicalElement> found = new ArrayList<>();
         for (PhysicalElement element : unmatched(own, other)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -36,8 +37,8 @@ final class AddressSteps {
     AddressSteps(Facts before, Facts after, HardwareMatch hardware) {
         this.after = after;
         this.hardware = hardware;
-        earlier = inUse(before);
-        later = inUse(after);
+        earlier = inUse(before, Renames.between(before, after)::node);
+        later = inUse(after, name -> name);
         earlierOwners = owners(earlier);
         laterOwners = owners(later);
     }
@@ -110,11 +111,12 @@ final class AddressSteps {
         }
     }
 
-    private static Map<String, List<String>> inUse(Facts facts) {
+    /// @param laterName gives the name that a remote or guest node has after the change
+    private static Map<String, List<String>> inUse(Facts facts, UnaryOperator<String> laterName) {
         Map<String, List<String>> addresses = new HashMap<>();
         facts.topology().all(ClusterNode.class).forEach(node -> addresses.put(node.name(), node.addresses()));
         for (Remote remote : facts.remotes()) {
-            addresses.put(remote.node().name(), List.of(remote.writtenAddress().orElse(remote.node().name())));
+            addresses.put(laterName.apply(remote.node().name()), List.of(remote.writtenAddress().orElse(remote.node().name())));
         }
         return addresses;
     }

@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,9 @@ import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -57,6 +60,9 @@ public final class ChangeScript {
     private final List<String> uncheckedHardware;
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
+    private final Renames renames;
+    /// the keys of the settings that the runner does not write back
+    private final List<String> withheld;
     private final ExportOptions options;
     private final ManualSteps manualSteps;
     private final PcsVersion version;
@@ -78,32 +84,60 @@ public final class ChangeScript {
             ExportOptions options) {
         this.after = after;
         this.kept = kept;
-        ended = OperatorSettings.missingIn(after, before);
+        Design withoutKept = OperatorSettings.hide(kept, before);
+        Design deployed = OperatorSettings.keep(kept, after);
+        ended = OperatorSettings.missingIn(deployed, before).stream().filter(each -> !isAmong(kept, each)).toList();
+        renames = Renames.between(Facts.of(before.topology()), Facts.of(after.topology()));
         this.options = options;
         runner = new RunnerCall(text, options.runner());
         tasks = TaskNotice.added(before.info(), after.info());
         uncheckedHardware = isOfCluster ? UncheckedHardware.besideCluster(before.topology(), after.topology())
                 : UncheckedHardware.between(before.topology(), after.topology());
         version = Adapted.of(after, options.target()).version();
-        Side old = side(before);
+        Side old = side(withoutKept);
         Side now = side(after);
         whole = now.plan();
         corosync = new CorosyncChange(before, after, whole.setup());
         Map<String, List<String>> joining = corosync.joining();
-        Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(before, after, joining.keySet()));
+        Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of()
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
-        parts = parts(meanwhile, now, RenamedProperties.between(before, PacemakerTarget.applied(after, options.target())));
+        parts = parts(meanwhile, now, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options.target())));
         order = parts.isEmpty() ? Optional.empty() : corosync.order(changes);
-        stages = new AttributeStages(Facts.of(before.topology()), Facts.of(after.topology()));
+        stages = new AttributeStages(Facts.of(before.topology()), Facts.of(deployed.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
         secretParameters = Stream.concat(old.secretParameters(), now.secretParameters()).distinct().toList();
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.change(secrets, version);
         join = joining.isEmpty() ? Optional.empty()
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
-        manualSteps = new ManualSteps(before, after, changes, corosync, () -> !parts.isEmpty(),
-                new RemoteNodeSteps(old.topology(), now.topology()).all());
+        RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
+        manualSteps = new ManualSteps(before, deployed, changes, corosync, () -> !parts.isEmpty(), remotes.all());
+        withheld = withheld(withoutKept, remotes);
+    }
+
+    private static boolean isAmong(List<OperatorSetting> settings, OperatorSetting setting) {
+        return settings.stream().anyMatch(each -> each.key().equals(setting.key()));
+    }
+
+    private static RemoteNodeSteps remoteNodeSteps(Design before, Design after, Optional<String> target) {
+        return new RemoteNodeSteps(exported(Adapted.like(after, before, target), after).topology(),
+                exported(Adapted.of(after, target), after).topology());
+    }
+
+    /// Besides the settings that end, the commands manage the old design's own bans and moves. And a resource that a manual step disables
+    /// must start under its new name, for which no later step enables it.
+    private List<String> withheld(Design before, RemoteNodeSteps remotes) {
+        Set<String> keys = new LinkedHashSet<>();
+        ended.forEach(setting -> keys.add(setting.key()));
+        before.topology().all(LocationConstraint.class).filter(Constraint::isLeftByCommand)
+                .forEach(constraint -> keys.add(OperatorSettings.key(constraint)));
+        for (String resource : remotes.disabledResources()) {
+            if (renames.resources().containsKey(resource)) {
+                keys.add(new SettingOwner(SettingOwner.Kind.RESOURCE, resource).key(OperatorSettings.TARGET_ROLE));
+            }
+        }
+        return List.copyOf(keys);
     }
 
     /// What is left out of it is work for hands.
@@ -114,7 +148,7 @@ public final class ChangeScript {
         return of(before, after, changes, List.of(), false, options);
     }
 
-    /// @param kept the settings of operators that `after` has taken over from `before`, for the header
+    /// @param kept the settings of operators in `before` that the script leaves to the runner
     /// @param isOfCluster whether `before` comes from a cluster's files, and has only borrowed the hardware of `after`
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
             boolean isOfCluster, ExportOptions options) {
@@ -125,11 +159,10 @@ public final class ChangeScript {
     /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
     public static List<LeftOut> manualSteps(Design before, Design after, List<ObjectChange> changes) {
         Adapted later = Adapted.of(after, Optional.empty());
-        Topology old = exported(Adapted.like(after, before, Optional.empty()), after).topology();
-        Topology now = exported(later, after).topology();
-        CorosyncChange corosync = new CorosyncChange(before, after, PcsPlanner.setup(now, later.version()));
+        CorosyncChange corosync = new CorosyncChange(before, after, PcsPlanner.setup(exported(later, after).topology(), later.version()));
         BooleanSupplier pushes = () -> !new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).parts.isEmpty();
-        return new ManualSteps(before, after, changes, corosync, pushes, new RemoteNodeSteps(old, now).all()).asLeftOut();
+        return new ManualSteps(before, after, changes, corosync, pushes, remoteNodeSteps(before, after, Optional.empty()).all())
+                .asLeftOut();
     }
 
     /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
@@ -253,6 +286,8 @@ public final class ChangeScript {
         runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
         runner.array("SECRETS", secrets.names().stream());
         runner.array("HIDDEN", secretParameters.stream());
+        runner.array("RENAMED", renames.words().stream());
+        runner.array("ENDED", withheld.stream());
         runner.ownWriters(ownWriters);
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
                 .flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {

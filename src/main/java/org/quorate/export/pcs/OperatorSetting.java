@@ -7,13 +7,21 @@ import org.quorate.model.Topology;
 
 /// Something that an operator sets on a running cluster: maintenance, standby, a ban, a move, or a disabled or unmanaged resource.
 ///
+/// @param key         identifies it to the runner, with the names of the earlier configuration: `node birch standby`
 /// @param description the object and its setting, such as `node birch: standby=on`
-/// @param ending      the arguments of the pcs command that ends the setting; empty: there is none, and the setting cannot be kept
-/// @param keeping     adds the setting to a configuration that has its object
-public record OperatorSetting(String description, List<String> ending, UnaryOperator<Topology> keeping) {
+/// @param ending      the words of the command that ends the setting; empty: there is none, and the setting cannot be kept
+/// @param keeping     adds the setting to the later configuration, for a prediction
+/// @param hiding      removes it from the earlier configuration, so that a script has no command for it
+public record OperatorSetting(String key, String description, List<String> ending, UnaryOperator<Topology> keeping,
+        UnaryOperator<Topology> hiding) {
 
     public OperatorSetting {
         ending = List.copyOf(ending);
+    }
+
+    /// A setting that ends with the change, whatever the options.
+    static OperatorSetting lost(String key, String description) {
+        return new OperatorSetting(key, description, List.of(), topology -> topology, topology -> topology);
     }
 
     public boolean canBeKept() {
@@ -22,7 +30,7 @@ public record OperatorSetting(String description, List<String> ending, UnaryOper
 
     /// Returns the command that ends the setting, quoted for a shell.
     public String command() {
-        return "pcs " + ShellQuoting.words(ending);
+        return ShellQuoting.words(ending);
     }
 
     /// Returns the setting with the command that ends it.

@@ -1,20 +1,24 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Nodes;
+import org.quorate.export.pcs.SettingOwner.Kind;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Nv;
@@ -25,43 +29,38 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
+import org.quorate.model.edit.Renaming;
 
-/// Finds the settings of operators that an earlier configuration has and a later one does not specify. The settings of an object
-/// that is removed cannot be kept, and those of a renamed remote or guest node pass to its new name.
-/// `completion.py` keeps the same settings in the guarded script.
+/// Finds the settings of operators that an earlier configuration has and a later one does not specify, for headers, predictions and
+/// imports. The settings of a removed object cannot be kept, and those of a renamed one pass to its new name.
+/// Only the runner writes them back, in `operators.py`, because it sees the cluster as it is.
 public final class OperatorSettings {
 
-    private static final String MAINTENANCE_MODE = "maintenance-mode";
-    private static final String TARGET_ROLE = "target-role";
+    static final String TARGET_ROLE = "target-role";
     private static final String IS_MANAGED = "is-managed";
-    private static final List<String> OF_NODES = List.of("standby", "maintenance");
-    private static final List<String> OF_RESOURCES = List.of(TARGET_ROLE, IS_MANAGED, "maintenance");
-    /// Ends the id of the `target-role` that an interrupted guarded script leaves on a resource that it was removing.
+    private static final String ENABLED = "enabled";
+    /// Ends the id of the `target-role` that an interrupted script leaves on a resource that it was removing.
     private static final String REMOVAL_SUFFIX = "-stopped-for-removal";
 
-    private final Topology later;
-    private final Nodes laterNodes;
-    private final Map<String, String> renames;
+    private final Topology earlier;
+    private final Facts later;
+    private final Renames renames;
     private final List<OperatorSetting> found = new ArrayList<>();
 
-    private OperatorSettings(Topology later, Map<String, String> renames) {
-        this.renames = renames;
-        this.later = later;
-        laterNodes = Facts.of(later).nodes();
+    private OperatorSettings(Topology earlier, Topology later) {
+        this.earlier = earlier;
+        this.later = Facts.of(later);
+        renames = Renames.between(Facts.of(earlier), this.later);
     }
 
     public static List<OperatorSetting> missingIn(Design later, Design earlier) {
-        OperatorSettings settings =
-                new OperatorSettings(later.topology(), new RemoteNodeSteps(earlier.topology(), later.topology()).renames());
-        settings.addMaintenanceMode(earlier.topology().cluster().properties());
+        OperatorSettings settings = new OperatorSettings(earlier.topology(), later.topology());
+        settings.addValues(SettingOwner.CLUSTER, Optional.of(SettingOwner.CLUSTER));
         for (Element element : earlier.topology().elements()) {
             switch (element) {
-                case ClusterNode node -> settings.addNode(node.name(), node.attributes());
-                case RemoteNodeEntry entry ->
-                        settings.addNode(settings.renames.getOrDefault(entry.name(), entry.name()), entry.attributes());
-                case Resource resource -> settings.addResource(resource);
-                case LocationConstraint constraint when constraint.isLeftByCommand() ->
-                        settings.addConstraint(settings.renamed(constraint));
+                case ClusterNode _, RemoteNodeEntry _ -> settings.addNode(element.name());
+                case Resource resource -> settings.addResource(resource.name());
+                case LocationConstraint constraint when constraint.isLeftByCommand() -> settings.addConstraint(constraint);
                 default -> {
                 }
             }
@@ -69,118 +68,151 @@ public final class OperatorSettings {
         return List.copyOf(settings.found);
     }
 
-    /// Returns the later design with settings that [#missingIn] has found.
+    /// Returns the later design as the runner leaves it, with settings that [#missingIn] has found.
     public static Design keep(List<OperatorSetting> settings, Design later) {
-        Topology topology = later.topology();
+        return edited(later, settings, OperatorSetting::keeping);
+    }
+
+    /// Returns the earlier design without those settings.
+    static Design hide(List<OperatorSetting> settings, Design earlier) {
+        return edited(earlier, settings, OperatorSetting::hiding);
+    }
+
+    private static Design edited(Design design, List<OperatorSetting> settings, Function<OperatorSetting, UnaryOperator<Topology>> edit) {
+        Topology topology = design.topology();
         for (OperatorSetting setting : settings) {
-            topology = setting.keeping().apply(topology);
+            topology = edit.apply(setting).apply(topology);
         }
-        return settings.isEmpty() ? later : later.withTopology(topology);
+        return settings.isEmpty() ? design : design.withTopology(topology);
     }
 
-    private void addMaintenanceMode(List<NvSet> properties) {
-        addConditional("cluster", MAINTENANCE_MODE, properties, later.cluster().properties());
-        missing(MAINTENANCE_MODE, properties, later.cluster().properties()).ifPresent(value -> {
-            UnaryOperator<Topology> keeping = topology -> topology
-                    .withCluster(topology.cluster().withProperties(with(topology.cluster().properties(), MAINTENANCE_MODE, value)));
-            found.add(new OperatorSetting("cluster: " + MAINTENANCE_MODE + "=" + value, List.of("property", "unset", MAINTENANCE_MODE),
-                    keeping));
-        });
+    /// Identifies a ban or move to the runner.
+    static String key(LocationConstraint constraint) {
+        return "constraint " + constraint.name();
     }
 
-    private void addNode(String node, List<NvSet> attributes) {
-        if (laterNodes.find(node).isEmpty()) {
-            addOfRemoved("node " + node, OF_NODES, attributes);
-            return;
-        }
-        List<NvSet> specified = later.named(ClusterNode.class, node).map(ClusterNode::attributes)
-                .or(() -> later.named(RemoteNodeEntry.class, node).map(RemoteNodeEntry::attributes)).orElse(List.of());
-        for (String name : OF_NODES) {
-            addConditional("node " + node, name, attributes, specified);
-            Optional<String> value = missing(name, attributes, specified);
-            if (value.isPresent()) {
-                found.add(new OperatorSetting("node %s: %s=%s".formatted(node, name, value.get()), List.of("node", "un" + name, node),
-                        topology -> withNodeAttribute(topology, node, name, value.get())));
+    private void addNode(String name) {
+        addValues(new SettingOwner(Kind.NODE, name),
+                later.nodes().find(renames.node(name)).map(node -> new SettingOwner(Kind.NODE, node.name())));
+    }
+
+    private void addResource(String name) {
+        addValues(new SettingOwner(Kind.RESOURCE, name),
+                later.resources().find(renames.resource(name)).map(resource -> new SettingOwner(Kind.RESOURCE, resource.name())));
+    }
+
+    /// @param successor empty: the object is removed
+    private void addValues(SettingOwner owner, Optional<SettingOwner> successor) {
+        List<NvSet> sets = owner.sets(earlier);
+        for (String name : owner.settings()) {
+            boolean isSpecified = successor.filter(each -> NvSet.names(each.sets(later.topology()), name)).isPresent();
+            if (isSpecified || isLeftByScript(sets, name)) {
+                continue;
+            }
+            NvSet.text(sets, name).ifPresent(value -> found.add(successor.map(each -> plain(owner, each, name, value))
+                    .orElseGet(() -> ofRemoved(owner, name, value))));
+            for (NvSet set : sets) {
+                Optional<String> value = set.rule().flatMap(_ -> set.pair(name)).flatMap(Nv::text);
+                value.ifPresent(text -> found.add(successor.map(each -> conditional(owner, each, set, name, text))
+                        .orElseGet(() -> ofRemoved(owner, name, text))));
             }
         }
     }
 
-    /// Such a setting is named but not kept. Pacemaker would fence a renamed remote node that begins disabled.
-    private void addOfRemoved(String object, List<String> names, List<NvSet> sets) {
-        for (String name : names) {
-            missing(name, sets, List.of()).ifPresent(value -> addEnded("%s: %s=%s".formatted(object, name, value)));
-        }
+    private static boolean isLeftByScript(List<NvSet> sets, String name) {
+        return sets.stream().flatMap(set -> set.pair(name).stream()).anyMatch(pair -> pair.id().orElse("").endsWith(REMOVAL_SUFFIX));
     }
 
-    private void addEnded(String description) {
-        found.add(new OperatorSetting(description + " (its object is removed or renamed)", List.of(), topology -> topology));
+    private static OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
+        return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)");
     }
 
-    private static Topology withNodeAttribute(Topology topology, String node, String name, String value) {
-        Optional<ClusterNode> member = topology.named(ClusterNode.class, node);
-        if (member.isPresent()) {
-            return put(topology, member.get().withAttributes(with(member.get().attributes(), name, value)));
-        }
-        ElementId free = NaturalId.free(topology.elements(), RemoteNodeEntry.class, node);
-        RemoteNodeEntry entry =
-                topology.named(RemoteNodeEntry.class, node).orElse(new RemoteNodeEntry(free, node, List.of(), List.of(), Foreign.NONE));
-        return put(topology, entry.withAttributes(with(entry.attributes(), name, value)));
+    private static String describe(SettingOwner owner, String name, String value) {
+        return "%s: %s=%s".formatted(owner.label(), name, value);
     }
 
-    private void addResource(Resource earlier) {
-        Optional<? extends Resource> same = later.named(earlier.getClass(), earlier.name());
-        if (same.isEmpty()) {
-            addOfRemoved("resource " + earlier.name(), OF_RESOURCES, earlier.metaAttributes());
-            return;
+    private OperatorSetting plain(SettingOwner owner, SettingOwner successor, String name, String value) {
+        Optional<Primitive> primitive = owner.kind() == Kind.RESOURCE ? earlier.named(Primitive.class, owner.name()) : Optional.empty();
+        if (isDisabling(name, value) && !owner.equals(successor) && primitive.filter(Primitive::isRemoteConnection).isPresent()) {
+            return OperatorSetting.lost(owner.key(name),
+                    describe(owner, name, value) + " (Pacemaker would fence a renamed remote node that begins disabled)");
         }
-        for (String name : OF_RESOURCES) {
-            addConditional("resource " + earlier.name(), name, earlier.metaAttributes(), same.get().metaAttributes());
-            Optional<String> value = missing(name, earlier.metaAttributes(), same.get().metaAttributes());
-            if (value.isPresent()) {
-                found.add(new OperatorSetting("resource %s: %s=%s".formatted(earlier.name(), name, value.get()),
-                        ending(earlier, name, value.get()), topology -> withMeta(topology, earlier, name, value.get())));
-            }
-        }
+        Set<String> paused = isUnmanaging(name, value) ? primitive.map(OperatorSettings::pausedIntervals).orElse(Set.of()) : Set.of();
+        Set<String> pausedInDesign =
+                later.topology().named(Primitive.class, successor.name()).map(OperatorSettings::pausedIntervals).orElse(Set.of());
+        Set<String> byOperator = paused.stream().filter(interval -> !pausedInDesign.contains(interval)).collect(Collectors.toSet());
+        boolean isFenceDevice = primitive.filter(Primitive::isFenceDevice).isPresent();
+        return new OperatorSetting(owner.key(name), describe(successor, name, value), ending(successor, name, value, isFenceDevice),
+                topology -> withMonitors(with(topology, successor, name, Optional.of(value)), successor, byOperator, true),
+                topology -> withMonitors(with(topology, owner, name, Optional.empty()), owner, byOperator, false));
     }
 
-    private static List<String> ending(Resource resource, String name, String value) {
-        if (name.equals(TARGET_ROLE) && value.equalsIgnoreCase("Stopped")) {
-            boolean isFenceDevice = resource instanceof Primitive primitive && primitive.isFenceDevice();
-            return List.of(isFenceDevice ? "stonith" : "resource", "enable", resource.name());
-        }
-        if (isUnmanaged(name, value)) {
-            return List.of("resource", "manage", resource.name(), "--monitor");
-        }
-        return List.of("resource", "meta", resource.name(), name + "=");
+    /// pcs cannot address a value in a set with a rule, and would write other values into that set. So the set is not hidden: the script
+    /// replaces it, and the runner adds it again.
+    private static OperatorSetting conditional(SettingOwner owner, SettingOwner successor, NvSet set, String name, String value) {
+        NvSet alone = set.withPairs(set.pair(name).stream().toList());
+        UnaryOperator<Topology> keeping = topology -> {
+            List<NvSet> sets = new ArrayList<>(successor.sets(topology));
+            sets.add(alone);
+            return successor.withSets(topology, sets);
+        };
+        String xpath = "%s/*[rule]/nvpair[@name='%s']".formatted(successor.xpath(), name);
+        return new OperatorSetting(owner.key(name), describe(successor, name, value) + ", in a set with a rule",
+                List.of("cibadmin", "--delete-all", "--force", "--xpath", xpath), keeping, topology -> topology);
     }
 
-    private static boolean isUnmanaged(String name, String value) {
+    private static List<String> ending(SettingOwner owner, String name, String value, boolean isFenceDevice) {
+        if (owner.kind() == Kind.CLUSTER) {
+            return List.of("pcs", "property", "unset", name);
+        }
+        if (owner.kind() == Kind.NODE) {
+            return List.of("pcs", "node", "un" + name, owner.name());
+        }
+        if (isDisabling(name, value)) {
+            return List.of("pcs", isFenceDevice ? "stonith" : "resource", "enable", owner.name());
+        }
+        return isUnmanaging(name, value) ? List.of("pcs", "resource", "manage", owner.name(), "--monitor")
+                : List.of("pcs", "resource", "meta", owner.name(), name + "=");
+    }
+
+    private static boolean isDisabling(String name, String value) {
+        return name.equals(TARGET_ROLE) && value.equalsIgnoreCase("Stopped");
+    }
+
+    private static boolean isUnmanaging(String name, String value) {
         return name.equals(IS_MANAGED) && CibBoolean.isFalse(value);
     }
 
-    private static Topology withMeta(Topology topology, Resource earlier, String name, String value) {
-        Resource resource = topology.named(earlier.getClass(), earlier.name()).orElseThrow();
-        Resource changed = resource.withMetaAttributes(with(resource.metaAttributes(), name, value));
-        if (isUnmanaged(name, value) && changed instanceof Primitive primitive && earlier instanceof Primitive unmanaged) {
-            changed = withPausedMonitors(primitive, unmanaged);
-        }
-        return put(topology, changed);
+    private static Topology with(Topology topology, SettingOwner owner, String name, Optional<String> value) {
+        return owner.withSets(topology, NvSet.with(owner.sets(topology), name, value.map(Value::of)));
     }
 
     /// `pcs resource unmanage --monitor` also disables the monitors.
-    private static Primitive withPausedMonitors(Primitive resource, Primitive earlier) {
-        List<String> paused = new ArrayList<>();
-        for (Operation operation : earlier.operations()) {
-            if (operation.name().equals("monitor") && CibBoolean.isFalse(operation.options().getOrDefault("enabled", "true"))) {
-                paused.add(interval(operation));
-            }
+    private static Set<String> pausedIntervals(Primitive resource) {
+        return resource.operations().stream()
+                .filter(operation -> operation.name().equals("monitor") && CibBoolean.isFalse(operation.options().getOrDefault(ENABLED,
+                        "true")))
+                .map(OperatorSettings::interval).collect(Collectors.toSet());
+    }
+
+    private static Topology withMonitors(Topology topology, SettingOwner owner, Set<String> intervals, boolean arePaused) {
+        Primitive resource = intervals.isEmpty() ? null : topology.named(Primitive.class, owner.name()).orElse(null);
+        if (resource == null) {
+            return topology;
         }
         List<Operation> operations = new ArrayList<>();
         for (Operation operation : resource.operations()) {
-            boolean isPaused = operation.name().equals("monitor") && paused.contains(interval(operation));
-            operations.add(isPaused && !operation.options().containsKey("enabled") ? operation.withOption("enabled", "false") : operation);
+            boolean isAffected = operation.name().equals("monitor") && intervals.contains(interval(operation));
+            boolean staysAsItIs = !isAffected || (arePaused && operation.options().containsKey(ENABLED));
+            operations.add(staysAsItIs ? operation : arePaused ? operation.withOption(ENABLED, "false") : resumed(operation));
         }
-        return resource.withOperationSet(resource.operationSet().withList(operations));
+        return SettingOwner.put(topology, resource.withOperationSet(resource.operationSet().withList(operations)));
+    }
+
+    private static Operation resumed(Operation monitor) {
+        Map<String, String> options = new LinkedHashMap<>(monitor.options());
+        options.remove(ENABLED);
+        return Components.with(monitor, "options", options);
     }
 
     /// An interval that cannot be read is compared as it is written.
@@ -188,70 +220,61 @@ public final class OperatorSettings {
         return Durations.millis(operation.interval()).map(millis -> millis + "ms").orElse(operation.interval());
     }
 
-    /// No command of an operator writes a rule, and none ends such a setting. It is not kept, but the header names it.
-    private void addConditional(String object, String name, List<NvSet> earlier, List<NvSet> specified) {
-        if (!NvSet.names(withRule(specified), name)) {
-            for (NvSet set : withRule(earlier)) {
-                set.pair(name).flatMap(Nv::text).ifPresent(value -> found.add(
-                        new OperatorSetting("%s: %s=%s, in a set with a rule".formatted(object, name, value), List.of(),
-                                topology -> topology)));
-            }
-        }
-    }
-
-    private static List<NvSet> withRule(List<NvSet> sets) {
-        return sets.stream().filter(set -> set.rule().isPresent()).toList();
-    }
-
-    /// `pcs resource clear` finds a ban by its id, which ends with the name of the node.
-    private LocationConstraint renamed(LocationConstraint constraint) {
-        if (!(constraint.place() instanceof LocationConstraint.OnNode place) || !renames.containsKey(place.node())) {
-            return constraint;
-        }
-        String node = renames.getOrDefault(place.node(), place.node());
-        String suffix = "-on-" + place.node();
-        String name = constraint.name().endsWith(suffix)
-                ? constraint.name().substring(0, constraint.name().length() - suffix.length()) + "-on-" + node : constraint.name();
-        return new LocationConstraint(constraint.id(), name, constraint.subject(), constraint.role(),
-                new LocationConstraint.OnNode(node, place.score()), constraint.discovery(), constraint.foreign());
-    }
-
-    private void addConstraint(LocationConstraint constraint) {
-        boolean hasResource = constraint.subject() instanceof LocationConstraint.Named(String resource)
-                && later.named(Resource.class, resource).isPresent();
-        boolean lacksNode = constraint.place() instanceof LocationConstraint.OnNode place && laterNodes.find(place.node()).isEmpty();
-        if (later.named(LocationConstraint.class, constraint.name()).isPresent()) {
+    private void addConstraint(LocationConstraint old) {
+        LocationConstraint constraint = renamed(old);
+        if (later.topology().named(LocationConstraint.class, constraint.name()).isPresent()
+                || later.topology().named(LocationConstraint.class, old.name()).isPresent()) {
             return;
         }
+        boolean hasResource = constraint.subject() instanceof LocationConstraint.Named(String resource) && later.resources().exists(
+                resource);
+        boolean lacksNode = nodes(constraint).stream().anyMatch(node -> later.nodes().find(node).isEmpty());
         String kind = constraint.name().startsWith("cli-ban-") ? "ban" : "move";
         String description = "%s of %s: %s".formatted(kind, String.join(", ", constraint.resources()), constraint.name());
         if (hasResource && !lacksNode) {
-            found.add(new OperatorSetting(description, List.of("constraint", "remove", constraint.name()),
-                    topology -> withConstraint(topology, constraint)));
+            found.add(new OperatorSetting(key(old), description, List.of("pcs", "constraint", "remove", constraint.name()),
+                    topology -> withConstraint(topology, constraint),
+                    topology -> topology.withElements(topology.elements().without(List.of(old.id())))));
         } else {
-            addEnded(description);
+            found.add(OperatorSetting.lost(key(old), description + " (its object is removed)"));
         }
+    }
+
+    /// A ban or move with a lifetime names its node in a rule.
+    private static List<String> nodes(LocationConstraint constraint) {
+        if (constraint.place() instanceof LocationConstraint.OnNode place) {
+            return List.of(place.node());
+        }
+        return constraint.rules().stream().flatMap(rule -> rule.all(CibRule.NodeExpression.class))
+                .filter(expression -> expression.attribute().equals("#uname")).flatMap(expression -> expression.value().stream()).toList();
+    }
+
+    /// `pcs resource clear` finds a ban or move by its id, which contains the names of the resource and the node.
+    private LocationConstraint renamed(LocationConstraint constraint) {
+        if (!(constraint.subject() instanceof LocationConstraint.Named(String resource))) {
+            return constraint;
+        }
+        String name = constraint.name();
+        for (String prefix : List.of("cli-ban-", "cli-prefer-")) {
+            if (name.startsWith(prefix + resource)) {
+                name = prefix + renames.resource(resource) + name.substring(prefix.length() + resource.length());
+            }
+        }
+        LocationConstraint.Place place = constraint.place();
+        for (String node : nodes(constraint)) {
+            place = Renaming.placeRenamed(place, node, renames.node(node));
+            if (name.endsWith("-on-" + node)) {
+                name = name.substring(0, name.length() - node.length()) + renames.node(node);
+            }
+        }
+        return new LocationConstraint(constraint.id(), name, new LocationConstraint.Named(renames.resource(resource)), constraint.role(),
+                place, constraint.discovery(), constraint.foreign());
     }
 
     private static Topology withConstraint(Topology topology, LocationConstraint constraint) {
         ElementId id = topology.elements().contains(constraint.id())
                 ? NaturalId.free(topology.elements(), LocationConstraint.class, constraint.name())
                 : constraint.id();
-        return put(topology, Components.with(constraint, "id", id));
-    }
-
-    /// Returns the earlier value of a name that the later sets do not have.
-    private static Optional<String> missing(String name, List<NvSet> earlier, List<NvSet> later) {
-        List<Nv> pairs = earlier.stream().flatMap(set -> set.pair(name).stream()).toList();
-        boolean isLeftByScript = pairs.stream().anyMatch(pair -> pair.id().orElse("").endsWith(REMOVAL_SUFFIX));
-        return isLeftByScript || NvSet.names(later, name) ? Optional.empty() : NvSet.text(earlier, name);
-    }
-
-    private static List<NvSet> with(List<NvSet> sets, String name, String value) {
-        return NvSet.with(sets, name, Optional.of(Value.of(value)));
-    }
-
-    private static Topology put(Topology topology, Element element) {
-        return topology.withElements(topology.elements().with(element));
+        return SettingOwner.put(topology, Components.with(constraint, "id", id));
     }
 }

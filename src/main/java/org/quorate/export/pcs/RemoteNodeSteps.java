@@ -1,19 +1,15 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
-import org.quorate.export.change.HardwareMatch;
 import org.quorate.export.pcs.command.ShellQuoting;
-import org.quorate.model.ElementId;
-import org.quorate.model.Machine;
 import org.quorate.model.Topology;
+import org.quorate.simulate.comparison.Counterparts;
 
 /// Lists the work on the machines of the remote and guest nodes that a change adds, readdresses or removes.
 ///
@@ -26,47 +22,44 @@ final class RemoteNodeSteps {
     /// The pacemaker_remote daemon of a node in one design.
     ///
     /// @param resource the connection of a remote node, or the VM of a guest node
-    /// @param machine  empty if it is unknown, or has only a name, as in a cluster's files
-    /// @param config   the definition of a guest node's VM
-    private record Daemon(String node, boolean isGuest, String resource, ElementId element, Optional<ElementId> machine, String address,
-            String port, boolean isEnabled, Optional<String> config) {
+    private record Daemon(Node machine, String resource, String address, String port, boolean isEnabled) {
 
         static Daemon of(Facts facts, Remote remote) {
-            Node node = remote.node();
-            Optional<ElementId> machine =
-                    facts.topology().find(node.machine(), Machine.class).filter(each -> !HardwareMatch.hasOnlyName(each))
-                            .map(Machine::id);
-            return new Daemon(node.name(), node.kind() == Node.Kind.GUEST, remote.resource().name(), node.element(), machine,
-                    remote.writtenAddress().orElse(node.name()), remote.port(), letsRun(facts, remote.resource().name()),
-                    remote.resource().parameter("config"));
+            return new Daemon(remote.node(), remote.resource().name(), remote.writtenAddress().orElse(remote.node().name()), remote.port(),
+                    letsRun(facts, remote.resource().name()));
         }
 
-        boolean hasSocketOf(Daemon other) {
-            return address.equals(other.address) && port.equals(other.port);
+        String node() {
+            return machine.name();
         }
 
-        boolean hasMachineOf(Daemon other) {
-            boolean hasSameVm = resource.equals(other.resource) || (config.isPresent() && config.equals(other.config));
-            return (machine.isPresent() && machine.equals(other.machine)) || (isGuest && other.isGuest && hasSameVm);
+        boolean isGuest() {
+            return machine.kind() == Node.Kind.GUEST;
         }
+    }
 
-        boolean hasOtherMachineThan(Daemon other) {
-            return machine.isPresent() && other.machine.isPresent() && !hasMachineOf(other);
-        }
+    /// One daemon before and after the change.
+    private record Succession(Daemon old, Daemon now) {
     }
 
     private final Facts before;
-    private final List<Daemon> oldDaemons;
-    private final List<Daemon> newDaemons;
+    private final Counterparts counterparts;
+    private final List<Daemon> added = new ArrayList<>();
+    private final List<Succession> continuing = new ArrayList<>();
+    private final List<Daemon> retired;
 
-    RemoteNodeSteps(Topology before, Topology after) {
-        this.before = Facts.of(before);
-        oldDaemons = daemons(this.before);
-        newDaemons = daemons(Facts.of(after));
-    }
-
-    private static List<Daemon> daemons(Facts facts) {
-        return facts.remotes().stream().map(remote -> Daemon.of(facts, remote)).toList();
+    RemoteNodeSteps(Topology earlier, Topology later) {
+        before = Facts.of(earlier);
+        Facts after = Facts.of(later);
+        counterparts = new Counterparts(before, after);
+        Map<String, Daemon> unmatched = new LinkedHashMap<>();
+        before.remotes().forEach(remote -> unmatched.put(remote.node().name(), Daemon.of(before, remote)));
+        for (Remote remote : after.remotes()) {
+            Daemon daemon = Daemon.of(after, remote);
+            counterparts.earlier(remote.node()).map(node -> unmatched.remove(node.name()))
+                    .ifPresentOrElse(old -> continuing.add(new Succession(old, daemon)), () -> added.add(daemon));
+        }
+        retired = List.copyOf(unmatched.values());
     }
 
     /// Whether a configuration has a resource, and lets it run.
@@ -79,63 +72,30 @@ final class RemoteNodeSteps {
     /// The steps, in the order in which they are due at each moment.
     List<ManualStep> all() {
         List<ManualStep> steps = new ArrayList<>();
-        List<Daemon> retired = new ArrayList<>(oldDaemons);
-        List<Daemon> added = new ArrayList<>();
-        for (Daemon daemon : newDaemons) {
-            Optional<Daemon> earlier = earlier(daemon);
-            if (earlier.isEmpty()) {
-                added.add(daemon);
-                steps.add(start(daemon).about(daemon.element()));
-                continue;
+        added.forEach(daemon -> steps.add(start(daemon).about(daemon.machine().element())));
+        for (Succession each : continuing) {
+            List<ManualStep> own = new ArrayList<>(move(each.old(), each.now()));
+            if (!each.old().address().equals(each.now().address())) {
+                own.add(ManualStep.after("If %s runs pcsd, give pcs its new address: pcs %s".formatted(each.now().node(),
+                        ShellQuoting.words(List.of("host", "auth", each.now().node(), "addr=" + each.now().address())))));
             }
-            retired.remove(earlier.get());
-            for (ManualStep step : move(earlier.get(), daemon)) {
-                steps.add(step.about(daemon.element()));
-            }
+            own.forEach(step -> steps.add(step.about(each.now().machine().element())));
         }
-        retired.forEach(daemon -> steps.add(retire(daemon, added).about(daemon.element())));
+        retired.forEach(daemon -> steps.add(retire(daemon).about(daemon.machine().element())));
         return steps;
     }
 
     /// The resources of the old design that the steps disable before the push.
     List<String> disabledResources() {
-        List<String> resources = new ArrayList<>();
-        for (Daemon daemon : newDaemons) {
-            earlier(daemon).filter(old -> old.isEnabled() && !old.port().equals(daemon.port()))
-                    .ifPresent(old -> resources.add(old.resource()));
-        }
-        return resources;
-    }
-
-    /// The new name of each renamed node, by its old name.
-    Map<String, String> renames() {
-        Map<String, String> names = new HashMap<>();
-        for (Daemon daemon : newDaemons) {
-            earlier(daemon).filter(old -> !old.node().equals(daemon.node()))
-                    .filter(old -> newDaemons.stream().noneMatch(each -> each.node().equals(old.node())))
-                    .ifPresent(old -> names.put(old.node(), daemon.node()));
-        }
-        return names;
+        return continuing.stream().filter(each -> each.old().isEnabled() && !each.old().port().equals(each.now().port()))
+                .map(each -> each.old().resource()).toList();
     }
 
     /// The VMs whose guest node the runner disconnects before the push, because another connection takes over the daemon.
     List<String> releasedVms() {
-        List<String> vms = new ArrayList<>();
-        for (Daemon daemon : newDaemons) {
-            earlier(daemon).filter(old -> old.isGuest() && !(daemon.isGuest() && old.node().equals(daemon.node())))
-                    .ifPresent(old -> vms.add(old.resource()));
-        }
-        return vms;
-    }
-
-    /// The same daemon in the old design. Its node may have had another name.
-    private Optional<Daemon> earlier(Daemon daemon) {
-        return firstOld(old -> old.node().equals(daemon.node()) && (daemon.hasSocketOf(old) || !daemon.hasOtherMachineThan(old)))
-                .or(() -> firstOld(daemon::hasSocketOf)).or(() -> firstOld(daemon::hasMachineOf));
-    }
-
-    private Optional<Daemon> firstOld(Predicate<Daemon> condition) {
-        return oldDaemons.stream().filter(condition).findFirst();
+        return continuing.stream()
+                .filter(each -> each.old().isGuest() && !(each.now().isGuest() && each.old().node().equals(each.now().node())))
+                .map(each -> each.old().resource()).toList();
     }
 
     private ManualStep start(Daemon daemon) {
@@ -182,9 +142,10 @@ final class RemoteNodeSteps {
         return steps;
     }
 
-    /// @param added the daemons that are new. If the machines are unknown, one of them may be this one under another name and address.
-    private static ManualStep retire(Daemon daemon, List<Daemon> added) {
-        List<String> candidates = added.stream().filter(other -> !daemon.hasOtherMachineThan(other)).map(Daemon::node).toList();
+    /// If the machines are unknown, a new daemon may be this one under another name and address.
+    private ManualStep retire(Daemon daemon) {
+        List<String> candidates = added.stream().filter(other -> counterparts.mayBeSame(daemon.machine(), other.machine())).map(
+                Daemon::node).toList();
         String exception = candidates.isEmpty() ? "" : " Skip this step if that machine is now " + String.join(" or ", candidates) + ".";
         return ManualStep.after("On the former node %s (%s), stop and disable pacemaker_remote, and delete %s.%s".formatted(daemon.node(),
                 daemon.address(), KEY, exception));

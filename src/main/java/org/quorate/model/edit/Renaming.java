@@ -174,7 +174,8 @@ public final class Renaming {
                 : Components.with(template, "instanceAttributes", FenceTargetEditor.INSTANCE.renamed(device, old, name).instanceAttributes());
     }
 
-    private static LocationConstraint.Place placeRenamed(LocationConstraint.Place place, String old, String name) {
+    /// Gives a node another name wherever the place of a location constraint names it.
+    public static LocationConstraint.Place placeRenamed(LocationConstraint.Place place, String old, String name) {
         return switch (place) {
             case LocationConstraint.OnNode(String node, Score score) -> new LocationConstraint.OnNode(node.equals(old) ? name : node, score);
             case LocationConstraint.ByRules(List<CibRule> rules) ->

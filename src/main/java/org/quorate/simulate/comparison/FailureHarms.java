@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
-import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
 import org.quorate.model.Term;
@@ -42,7 +41,6 @@ public final class FailureHarms {
     private final Map<String, List<Event>> events = new LinkedHashMap<>();
     private final Set<String> services;
     private final Topology topology;
-    private final Nodes nodes;
     /// by service, the nodes on which it runs while all is well
     private final Map<String, Set<String>> places = new HashMap<>();
 
@@ -54,7 +52,6 @@ public final class FailureHarms {
         singles = SingleFailures.of(facts);
         combined = new CombinedFailures(singles, false);
         topology = facts.topology();
-        nodes = facts.nodes();
         singles.whatIf().running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
                 .ifPresent(each -> places.computeIfAbsent(facts.resources().outermost(each).name(), _ -> new HashSet<>()).add(node)));
         singles.events().forEach(event -> events.computeIfAbsent(name(event), _ -> new ArrayList<>()).add(event));
@@ -91,16 +88,6 @@ public final class FailureHarms {
     /// Whether a service runs on one of these nodes while all is well.
     boolean runsOn(String service, Set<String> names) {
         return !Collections.disjoint(places.getOrDefault(service, Set.of()), names);
-    }
-
-    /// The names that nodes have in another design, by those that they have only here.
-    Map<String, String> namesIn(FailureHarms other) {
-        Map<String, String> names = new LinkedHashMap<>();
-        nodes.all().stream().filter(node -> other.nodes.find(node.name()).isEmpty()).forEach(node -> other.nodes.all().stream()
-                .filter(each -> each.element().equals(node.element())
-                        || node.machine().isPresent() && each.machine().equals(node.machine()))
-                .findFirst().ifPresent(each -> names.put(node.name(), each.name())));
-        return names;
     }
 
     public boolean has(String name) {

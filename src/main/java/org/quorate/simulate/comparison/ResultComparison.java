@@ -31,11 +31,12 @@ public final class ResultComparison {
     private final Facts earlier;
     private final Facts later;
     private final Lazy<Set<String>> services = new Lazy<>(this::commonServices);
-    private final Lazy<Map<String, String>> newNodeNames = new Lazy<>(() -> before().namesIn(after()));
+    private final Lazy<Map<String, String>> newNodeNames;
 
     public ResultComparison(Facts earlier, Facts later) {
         this.earlier = earlier;
         this.later = later;
+        newNodeNames = new Lazy<>(() -> new Counterparts(earlier, later).nodeNames());
     }
 
     public FailureHarms before() {

@@ -23,6 +23,7 @@ final class RunnerFiles {
     static void copyPythonTo(Path folder) throws IOException {
         Files.writeString(folder.resolve("runtime-values.txt"), ScriptSnippet.read("/agents/runtime-values.txt"));
         Files.writeString(folder.resolve("option-history.txt"), ScriptSnippet.read("/option-history.txt"));
+        Files.writeString(folder.resolve("operator-settings.txt"), ScriptSnippet.read(SettingOwner.LIST));
         Files.writeString(folder.resolve(ScriptSnippet.ATTRIBUTE_WRITERS), ScriptSnippet.read(ScriptSnippet.ATTRIBUTE_WRITERS));
         for (Path file : all()) {
             if (file.toString().endsWith(".py")) {

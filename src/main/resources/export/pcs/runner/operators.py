@@ -1,0 +1,145 @@
+"""Keeps the settings of operators: maintenance, standby, disabled and unmanaged resources, bans and moves.
+
+operator-settings.txt lists the values. A value of the new configuration wins, and so does the script's list ENDED.
+"""
+import sys
+
+import cib
+import joining
+import renames
+from masking import printable
+
+RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle")
+SET_TAGS = {"cluster": "cluster_property_set", "node": "instance_attributes", "resource": "meta_attributes"}
+
+
+def is_ended(*words):
+    return " ".join(filter(None, words)) in cib.read_words("ended")
+
+
+def note(text):
+    print(printable("  " + text))
+
+
+def owners_in(configuration):
+    """Returns the elements that can have settings, by kind and name."""
+    owners = {("cluster", ""): cib.child(configuration, "crm_config")}
+    owners.update({("node", node.get("uname")): node for node in configuration.findall("nodes/node")})
+    for resource in configuration.findall("resources//*"):
+        if resource.tag in RESOURCE_TAGS:
+            owners["resource", resource.get("id")] = resource
+    return owners
+
+
+def settings_of(kind, name, owner):
+    """Returns the set and the pair of each setting that is not to end."""
+    return [
+        (values, pair)
+        for values in owner.findall(SET_TAGS[kind])
+        for pair in values.findall("nvpair")
+        if (kind, pair.get("name")) in cib.OPERATOR_SETTINGS
+        if not cib.is_removal_stop(pair) and not is_ended(kind, name, pair.get("name"))
+    ]
+
+
+def bans_and_moves(configuration):
+    """Returns those that are not to end, and that the commands of the script do not know."""
+    return [
+        constraint
+        for constraint in configuration.findall("constraints/rsc_location")
+        if constraint.get("id").startswith("cli-") and not is_ended("constraint", constraint.get("id"))
+    ]
+
+
+def keep(new, old):
+    new_names = {"cluster": {}, "node": renames.successors(old, new), "resource": renames.resources(new)}
+    new_owners, remote_nodes, ids = owners_in(new), joining.nodes_in(new), cib.count_ids(new)
+    retired = set(joining.nodes_in(old)) - set(remote_nodes)
+    for (kind, old_name), old_owner in owners_in(old).items():
+        if not settings_of(kind, old_name, old_owner):
+            continue
+        name = new_names[kind].get(old_name, old_name)
+        if kind == "node" and name in remote_nodes:
+            keep_values(kind, old_name, old_owner, name, cib.entry_of(new, name), ids)
+        elif (kind, name) in new_owners and not (kind == "node" and name in retired):
+            keep_values(kind, old_name, old_owner, name, new_owners[kind, name], ids)
+        else:
+            for _, pair in settings_of(kind, old_name, old_owner):
+                note(f"! {old_name}: {pair.get('name')}={pair.get('value')} ends, because {old_name} is removed")
+    keep_bans_and_moves(new, old, new_names, retired)
+
+
+def keep_values(kind, old_name, old_owner, name, owner, ids):
+    source = renames.with_new_ids(old_owner, old_name, name) if name != old_name else old_owner
+    specified = {pair.get("name") for pair in owner.findall(SET_TAGS[kind] + "/nvpair")}
+    for values, pair in settings_of(kind, old_name, source):
+        setting, value = pair.get("name"), pair.get("value", "")
+        if (setting, value) == ("is-managed", "false") and (setting not in specified or is_unmanaged(owner)):
+            keep_paused_monitors(owner, source)
+        if setting in specified:
+            continue
+        is_disabling = (setting, value.lower()) == ("target-role", "stopped")
+        if is_disabling and name != old_name and (owner.get("provider"), owner.get("type")) == ("pacemaker", "remote"):
+            sys.exit(
+                printable(f"{old_name} is disabled, and Pacemaker would fence a node {name} that begins disabled. ")
+                + printable(f"Enable {old_name} first and use standby instead, or keep its name.")
+            )
+        cib.set_like(values, source, owner, ids).append(pair)
+        note(f"= {name or kind}: {setting}={value} was set manually and is kept")
+        if is_disabling and owner.get("class") == "stonith":
+            note(f"! {name} fences nothing until it is enabled: pcs stonith enable {name}")
+
+
+def is_unmanaged(resource):
+    return resource.find("meta_attributes/nvpair[@name='is-managed'][@value='false']") is not None
+
+
+def keep_paused_monitors(new_owner, old_owner):
+    """Keeps the effect of "pcs resource unmanage --monitor"."""
+    paused = old_owner.findall("operations/op[@name='monitor'][@enabled='false']")
+    intervals = {cib.in_seconds(monitor.get("interval")) for monitor in paused}
+    for monitor in new_owner.findall("operations/op[@name='monitor']"):
+        if cib.in_seconds(monitor.get("interval")) in intervals:
+            monitor.attrib.setdefault("enabled", "false")
+
+
+def keep_bans_and_moves(new, old, new_names, retired):
+    section, ids = cib.child(new, "constraints"), cib.ids_in(new)
+    for old_constraint in bans_and_moves(old):
+        constraint = renamed(old_constraint, new_names)
+        name, nodes = constraint.get("id"), [element.get(key) for element, key in node_references(constraint)]
+        if name in ids or old_constraint.get("id") in ids:
+            continue
+        if constraint.get("rsc") not in ids or retired.intersection(nodes):
+            note(f"! constraint {name} ends, because its resource or node is removed")
+            continue
+        section.insert(list(old.find("constraints")).index(old_constraint), constraint)
+        note(f"= constraint {name}, created by 'pcs resource move' or 'ban', is kept")
+        note("    To remove it: " + " ".join(["pcs resource clear", constraint.get("rsc")] + nodes))
+
+
+def node_references(constraint):
+    """Returns each element and attribute that names a node. A ban or move with a lifetime names it in a rule."""
+    references = [(constraint, "node")] if constraint.get("node") else []
+    return references + [(each, "value") for each in constraint.findall(".//expression[@attribute='#uname'][@value]")]
+
+
+def renamed(old_constraint, new_names):
+    """'pcs resource clear' finds a ban or move by its id, which contains the names of the resource and the node."""
+    old_resource, name = old_constraint.get("rsc", ""), old_constraint.get("id")
+    resource = new_names["resource"].get(old_resource, old_resource)
+    constraint = renames.with_new_ids(old_constraint, old_resource, resource)
+    for prefix in ("cli-ban-", "cli-prefer-"):
+        if name.startswith(prefix + old_resource):
+            name = prefix + resource + name[len(prefix + old_resource) :]
+    for old_node in [element.get(key) for element, key in node_references(constraint)]:
+        node = new_names["node"].get(old_node, old_node)
+        constraint = renames.with_new_ids(constraint, old_node, node)
+        if name.endswith("-on-" + old_node):
+            name = name[: -len(old_node)] + node
+    for element, key in node_references(constraint):
+        element.set(key, new_names["node"].get(element.get(key), element.get(key)))
+    constraint.set("id", name)
+    if resource:
+        constraint.set("rsc", resource)
+    return constraint
