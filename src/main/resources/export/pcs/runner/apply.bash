@@ -110,14 +110,19 @@ wait_until_stable() {
     read_status state.xml
 }
 
-verify_cluster() {
+wait_for_complete_configuration() {
     wait_until_stable 'the cluster is stable.'
     must cibadmin --query
     if grep -qE "$UNFINISHED" output; then
         stop "An earlier run did not finish. To see the remaining changes, $TO_FINISH."
     fi
+}
+
+# The push of a change script only reports a service that is down, because its exit status is released.
+verify_cluster() {
+    wait_for_complete_configuration
     require_watchdogs present "${WATCHED[@]}"
-    show helper running state.xml state-before.xml
+    if is_change; then report_status state-before.xml only-fencing; else report_status state-before.xml; fi
 }
 
 # Checks on the hosts whatever could stop the run later, or make its result unsafe.

@@ -57,9 +57,12 @@ push_change() {
     find_leaving
     find_watched
     check_before_changes
+    remember_status
+    remember_stops
     push
     rm "$START_DIR/built"
     verify_cluster
+    say "After the remaining steps, run: bash ${SELF@Q} verify (exits with 1 if a service is down)"
     show_way_back
 }
 
@@ -70,12 +73,17 @@ back_change() {
     build
     show_plan
     find_watched
+    if [[ -e $RECORD.stops ]]; then : >"$RECORD.stops"; fi
     apply
+    if has_joining_rule new.xml; then
+        say "The new cluster nodes stay empty. To let them run resources: pcs constraint remove joining-nodes"
+    fi
 }
 
 # A function that precedes the push stops if build would later stop for a missing secret.
 require_secrets_for() {
     local each name
+    if [[ $1 == verify ]]; then return; fi
     for each in "${FUNCTIONS[@]}"; do
         if [[ $each == push ]]; then return; fi
         if [[ $each == "$1" ]]; then break; fi
@@ -97,13 +105,17 @@ run_function() {
     TO_CHECK="'pcs config'" TO_VERIFY="'pcs status'" TO_CONFIRM=CONFIRM_WATCHDOG
     enter_work_folder "${TMPDIR:-/tmp}"
     FORMER=$START_DIR/former-$(date +%Y%m%dT%H%M%S)-${RUN_DIR##*-}.xml
+    RECORD=$START_DIR/verify-$(cksum <"$SELF" | cut -d' ' -f1)
     touch build.log approved
     printf '%s\n' "${HIDDEN[@]}" >hidden
     printf '%s\0' "${RENAMED[@]}" >renamed
     printf '%s\0' "${ENDED[@]}" >ended
     require_secrets_for "$1"
     case $1 in
-        build | push | back) "$1_change" "${@:2}" ;;
-        *) "$1" ;;
+        build | push | verify | back) "$1_change" "${@:2}" ;;
+        *)
+            remember_status
+            "$1"
+            ;;
     esac
 }

@@ -20,7 +20,7 @@
 #   LATER_STAGES       one resource that each stage after the first adds
 # A change script sets BUILD=change. Its configuration edits a copy of the present one, and can also call replace_xml
 # and drop_xml. Instead of PCS, PHASES, NODES and FORCED, it defines:
-#   FUNCTIONS          the functions that can be called, in their order; the runner provides build, push and back
+#   FUNCTIONS          the functions that can be called, in order; the runner provides build, push, verify and back
 #   HIDDEN             the names of the parameters that hold a secret in the old or the new design
 #   RENAMED            the kind, the old name and the new name of each renamed remote node, guest node and resource
 #   ENDED              the settings of operators that the runner does not keep, such as "node birch standby"

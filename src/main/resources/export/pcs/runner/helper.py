@@ -35,6 +35,7 @@ COMMANDS = {
     "advice": agents.show_short_timeouts,
     "predict": prediction.show_effects,
     "interrupted": prediction.show_interruptions,
+    "announced-stops": prediction.show_lasting_stops,
     "removed": removal.show_removed,
     "leaving": removal.write_with_removed_disabled,
     "retired-nodes": retirement.show_retired,
@@ -60,7 +61,9 @@ COMMANDS = {
     "empty-nodes": membership.require_empty,
     "corosync": corosync.show_differences,
     "inactive": status.require_inactive,
+    "managed": status.require_managed,
     "stopped": status.show_stopped,
+    "fenced": status.show_fencing,
     "running": status.require_running,
 }
 

@@ -7,6 +7,7 @@ on_exit() {
     set +e
     progress ''
     if [[ $status != 0 && $status$MODE != 3--plan ]]; then
+        report_fencing
         say "${CHANGED:-Stopped${CURRENT_STEP:+ at: $CURRENT_STEP}. Nothing has been changed.}${ADVICE:+ $ADVICE}"
         if [[ -n $FORMING ]]; then explain_interrupted_forming "$status"; fi
         show_way_back
@@ -104,6 +105,7 @@ run_guarded() {
 main() {
     APPROVAL='' BACK='' OFFLINE='' MODE='' KEYS_IN_PLACE=${REMOTE_KEYS-} CONFIRMED='' ALL_CONFIRMED=''
     IMPACT=$NO_CHANGE CURRENT_STEP='' CHANGED='' ADVICE='' FRESH='' FORMING='' NEEDS_AUTH='' LEAVING=''
+    REPORTED=''
     MISSING=() MISSING_AGENTS=() JOINING=() RETIRED=() WATCHED=() SALT=$RANDOM$RANDOM$RANDOM
     if is_change; then run_function "$@"; else run_guarded "$@"; fi
 }

@@ -7,6 +7,7 @@ import sys
 import cib
 import joining
 import renames
+import runtime
 from masking import printable
 
 RESOURCE_TAGS = ("primitive", "group", "clone", "master", "bundle")
@@ -64,9 +65,17 @@ def keep(new, old):
         elif (kind, name) in new_owners and not (kind == "node" and name in retired):
             keep_values(kind, old_name, old_owner, name, new_owners[kind, name], ids)
         else:
-            for _, pair in settings_of(kind, old_name, old_owner):
-                note(f"! {old_name}: {pair.get('name')}={pair.get('value')} ends, because {old_name} is removed")
+            note_losses(old_name, [pair for _, pair in settings_of(kind, old_name, old_owner)])
     keep_bans_and_moves(new, old, new_names, retired)
+
+
+def note_losses(name, pairs):
+    """A value that equals Pacemaker's default is no loss."""
+    for pair in pairs:
+        setting, value = pair.get("name"), pair.get("value", "")
+        is_true = value.lower() in runtime.TRUE
+        if {"target-role": value.lower() != "started", "is-managed": not is_true}.get(setting, is_true):
+            note(f"! {name}: {setting}={value} ends, because {name} is removed")
 
 
 def keep_values(kind, old_name, old_owner, name, owner, ids):
@@ -98,8 +107,9 @@ def keep_paused_monitors(new_owner, old_owner):
     """Keeps the effect of "pcs resource unmanage --monitor"."""
     paused = old_owner.findall("operations/op[@name='monitor'][@enabled='false']")
     intervals = {cib.in_seconds(monitor.get("interval")) for monitor in paused}
+    are_all_paused = paused and len(paused) == len(old_owner.findall("operations/op[@name='monitor']"))
     for monitor in new_owner.findall("operations/op[@name='monitor']"):
-        if cib.in_seconds(monitor.get("interval")) in intervals:
+        if are_all_paused or cib.in_seconds(monitor.get("interval")) in intervals:
             monitor.attrib.setdefault("enabled", "false")
 
 

@@ -29,7 +29,7 @@ find_leaving() {
     must helper removed before.xml new.xml
     LEAVING=$(<output)
     find_retired
-    capture helper inactive state-before.xml "$LEAVING ${RETIRED[*]}" unmanaged ||
+    capture helper managed state-before.xml "$LEAVING ${RETIRED[*]}" ||
         stop "The cluster cannot stop these resources for removal, because they are unmanaged: $(<output). \
 Manage them again, or end maintenance mode."
 }

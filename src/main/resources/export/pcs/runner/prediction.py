@@ -8,6 +8,7 @@ import xml.etree.ElementTree as ET
 import attributes
 import cib
 import removal
+import runtime
 from masking import printable
 from objects import read_objects
 from stages import Stages
@@ -16,18 +17,38 @@ LATER = "  later"
 ANYWAY = "  also without this plan"
 
 
+def avoid_resting_nodes(root):
+    """The scheduler reads the standby of a remote or guest node only once it is connected, and then plans again."""
+    constraints, ids = cib.child(root.find("configuration"), "constraints"), cib.ids_in(root)
+    for node in root.findall("configuration/nodes/node[@type='remote']"):
+        plain_sets = [values for values in node.findall("instance_attributes") if cib.is_plain(values)]
+        values = [pair.get("value", "") for each in plain_sets for pair in each.findall("nvpair[@name='standby']")]
+        ban = {"id": "standby-of-" + node.get("id"), "rsc-pattern": ".*", "node": node.get("uname")}
+        if values and values[0].lower() in runtime.TRUE and ban["id"] not in ids:
+            ET.SubElement(constraints, "rsc_location", ban, score="-INFINITY")
+
+
 def transition(root, *options):
     """Returns the lines of the transition summary."""
+    root = copy.deepcopy(root)
+    avoid_resting_nodes(root)
     # With the secure digests, crm_simulate would miss a change of a user or a password.
     for element in root.findall("status//*"):
         element.attrib.pop("op-secure-digest", None)
         element[:] = [child for child in element if child.get("name") != "#digests-secure"]
     command = ["crm_simulate", "-R", "--xml-pipe", *options]
     result = subprocess.run(command, input=ET.tostring(root), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    summary = result.stdout.decode("utf-8", "replace").partition("Transition Summary:")[2].partition("\n\n")[0]
+    actions = re.findall(r"(?m)^ +\* (.*?)(?: *due to node availability)?$", summary)
+    blocked = ["  > " + line for line in actions if "(blocked)" in line]
+    if result.returncode and blocked:
+        advice = "Manage the resources that they wait for, or end their maintenance."
+        sys.exit(
+            "\n".join(["Pacemaker could not finish this change, because these actions are blocked:", *blocked, advice])
+        )
     if result.returncode:
         sys.exit(result.stderr.decode("utf-8", "replace")[-400:] + "crm_simulate cannot predict Pacemaker's actions.")
-    summary = result.stdout.decode("utf-8", "replace").partition("Transition Summary:")[2].partition("\n\n")[0]
-    return re.findall(r"(?m)^ +\* (.*?)(?: *due to node availability)?$", summary)
+    return actions
 
 
 def offline_nodes(root):
@@ -120,7 +141,7 @@ class Forecast:
             return
         self.stages.assume_written(self.status, self.nodes)
         self.result = self.with_status(self.stages.new_root)
-        self.last_actions = [line for line in transition(copy.deepcopy(self.result)) if "(blocked)" not in line]
+        self.last_actions = [line for line in transition(self.result) if "(blocked)" not in line]
 
 
 def show_actions(lines, pending):
@@ -138,7 +159,7 @@ def show_effects(old_file, new_file, scratch_file):
     absent_nodes = offline_nodes(stages.new_root) | switched_nodes(stages.new_root)
     immediate = forecast.actions + forecast.last_actions
     if removal.removed_resources(old_file, new_file):
-        immediate += transition(copy.deepcopy(forecast.result))
+        immediate += transition(forecast.result)
     if forecast.result is not stages.new_root:
         ET.ElementTree(forecast.result).write(scratch_file)
         new_file = scratch_file
@@ -154,6 +175,17 @@ def show_effects(old_file, new_file, scratch_file):
     if later:
         nodes = "nodes are back in service (%s), or " % ", ".join(sorted(absent_nodes)) if absent_nodes else ""
         print(f"    later: when {nodes}maintenance has ended and everything is managed")
+
+
+def show_lasting_stops(effects_file):
+    """Prints the resources whose last action in the plan is a stop."""
+    last_actions = {}
+    with open(effects_file, encoding="utf-8") as file:
+        for line in file.read().splitlines():
+            found = re.match(r"  > (\w+) +([^ :]+)", line)
+            if found and not line.endswith(LATER):
+                last_actions[found.group(2)] = found.group(1)
+    print(*sorted(name for name, verb in last_actions.items() if verb == "Stop"), sep="\n")
 
 
 def show_interruptions(old_file, effects_file):

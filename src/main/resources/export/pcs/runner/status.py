@@ -2,8 +2,6 @@
 import os
 import xml.etree.ElementTree as ET
 
-import cib
-
 OUTAGES = {"resource": "resource %s is not running", "node": "node %s is not online", "votes": "%s has no quorum"}
 
 
@@ -17,21 +15,46 @@ def active_resources(state_file, only_unmanaged=False):
     }
 
 
-def require_inactive(state_file, names, only_unmanaged=False):
+def require_inactive(state_file, names):
     """Fails with the names of those resources that are active."""
-    return " ".join(sorted(active_resources(state_file, only_unmanaged) & set(names.split()))) or None
+    return " ".join(sorted(active_resources(state_file) & set(names.split()))) or None
+
+
+def require_managed(state_file, names):
+    """Fails with the unmanaged resources that run: those among the names, and those on a node that they provide."""
+    state, leaving = ET.parse(state_file), set(names.split())
+    nodes = {
+        node.get("name")
+        for node in state.findall("nodes/node[@type='remote']")
+        if leaving & {node.get("name"), node.get("id_as_resource")}
+    }
+    on_these_nodes = {
+        resource.get("id").split(":")[0]
+        for resource in state.findall("resources//resource[@active='true'][@managed='false']")
+        if any(node.get("name") in nodes for node in resource.findall("node"))
+    }
+    return " ".join(sorted(active_resources(state_file, True) & leaving | on_these_nodes)) or None
+
+
+def announced_stops():
+    """Returns the resources that the plan of a change script stops."""
+    if not os.path.exists("stops"):
+        return set()
+    with open("stops", encoding="utf-8") as file:
+        return set(file.read().split())
 
 
 def outages(state_file):
     """Returns {(kind, name) of what is down: whether that is intended}."""
     state = ET.parse(state_file)
-    resources = state.findall("resources//resource")
+    resources, announced = state.findall("resources//resource"), announced_stops()
     running = {resource.get("id") for resource in resources if resource.get("role") != "Stopped"}
     disabled = {
         resource.get("id")
         for resource in resources
         if resource.get("target_role") == "Stopped" or resource.get("managed") != "true"
     }
+    disabled |= {resource.get("id") for resource in resources if resource.get("id").split(":")[0] in announced}
     stopped = {resource.get("id") for resource in resources} - running
     found = {("resource", name): name in disabled for name in stopped}
     for node in state.findall("nodes/node"):
@@ -71,27 +94,49 @@ def describe_outage(outage, is_intended, earlier_outages):
     text = OUTAGES[kind] % name
     if is_intended:
         reason = "was stopped on purpose" if kind == "node" else "is disabled or not managed"
-        return f"  = {text}: it {reason}"
+        is_announced = kind == "resource" and name.split(":")[0] in announced_stops()
+        return f"  = {text}, as the plan announced" if is_announced else f"  = {text}: it {reason}"
     return f"  = {text}, as before" if outage in earlier_outages else "  ! " + text
 
 
-def fencing_lines(state_file, earlier_file, failures):
+def new_failures(state_file, earlier_file):
+    return new_events(state_file, earlier_file, "failure", "op_key", "node", "exitstatus", "last-rc-change")
+
+
+def starts(state_file, resource):
+    """Returns the successful starts of a resource that the nodes remember."""
+    return {
+        (node.get("name"), operation.get("call"))
+        for node in ET.parse(state_file).findall("node_history/node")
+        for history in node.findall("resource_history")
+        for operation in history.findall("operation_history[@task='start'][@rc='0']")
+        if history.get("id") == resource
+    }
+
+
+def fencing_lines(state_file, earlier_file):
     """Pacemaker fences a guest node by restarting its VM, and keeps no fencing history of that."""
     events = new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed")
     lines = {"  ! node %s was fenced during this run (%s, %s)" % event[:3] for event in events}
-    failed = {failure[0].rsplit("_", 2)[0] for failure in failures}
+    failed = {failure[0].rsplit("_", 2)[0] for failure in new_failures(state_file, earlier_file)}
     for node in ET.parse(state_file).findall("nodes/node[@id_as_resource]"):
-        if node.get("name") in failed:
-            lines.add(
-                f"  ! node {node.get('name')} was fenced during this run (restart of {node.get('id_as_resource')})"
-            )
+        name, vm = node.get("name"), node.get("id_as_resource")
+        if name not in failed:
+            continue
+        if vm not in active_resources(state_file) or starts(state_file, vm) - starts(earlier_file, vm):
+            lines.add(f"  ! node {name} was fenced during this run (restart of {vm})")
     return lines
 
 
-def require_running(state_file, earlier_file):
+def show_fencing(state_file, earlier_file):
+    for line in sorted(fencing_lines(state_file, earlier_file)):
+        print(line)
+
+
+def require_running(state_file, earlier_file, only_fencing=False):
     """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed.
 
-    A change script prints the same report, and fails only if a node was fenced.
+    With only_fencing, prints the same report, and fails only if a node was fenced.
     """
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
@@ -101,15 +146,15 @@ def require_running(state_file, earlier_file):
     for resource in state.findall("resources//resource[@failed='true']"):
         lines.add(f"  ! resource {resource.get('id')} has failed")
     # A failure from which Pacemaker has recovered is shown, and does not fail the run.
-    failures = new_events(state_file, earlier_file, "failure", "op_key", "node", "exitstatus", "last-rc-change")
-    fenced = fencing_lines(state_file, earlier_file, failures)
+    failures = new_failures(state_file, earlier_file)
+    fenced = fencing_lines(state_file, earlier_file)
     lines |= fenced
     report = sorted(lines | {"  ! %s failed on %s during this run: %s" % event[:3] for event in failures})
     if not any(line.startswith("  !") for line in lines):
         print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")
         return None
     text = "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
-    if fenced or not cib.IS_CHANGE:
+    if fenced or not only_fencing:
         return text
     print(text)
     return None

@@ -127,7 +127,7 @@ class OperatorSettingsTest {
     @Test
     void onlyTheSameUnreadableIntervalIsPaused() {
         Design cluster = Designs.cluster().nodes(1).resource("web").meta("web", "is-managed", "false")
-                .operation("web", "monitor", "often", "enabled", "false").design();
+                .operation("web", "monitor", "often", "enabled", "false").operation("web", "monitor", "rarely").design();
         Design design = Designs.cluster().nodes(1).resource("web").operation("web", "monitor", "often")
                 .operation("web", "monitor", "rarely").design();
 
@@ -139,15 +139,18 @@ class OperatorSettingsTest {
     }
 
     @Test
-    void theHeaderNamesASettingWithARuleThatEnds() throws IOException {
+    void aSettingWithARuleIsKeptUntilItsCommandEndsIt() throws IOException {
         String rule = "<rule id='night' score='INFINITY'><date_expression id='from' operation='gt' start='2099-01-01'/></rule>";
         String cluster = Files.writeString(folder.resolve("ruled.xml"), Files.readString(Path.of(CLUSTER)).replaceFirst(
                 "<primitive [^>]*id=\"catalog-app\"[^>]*>", "$0<meta_attributes id='nightly'>" + rule
                         + "<nvpair id='pause' name='is-managed' value='false'/></meta_attributes>")).toString();
 
-        assertThat(script(cluster, DESIGN))
-                .containsSubsequence("ends these settings", "catalog-app: is-managed=false, in a set with a rule",
-                        "are kept").doesNotContain("rule. To end it");
+        String script = script(cluster, changedDesign());
+        String ending = script.lines().filter(line -> line.contains("with a rule")).findFirst().orElseThrow().replaceFirst(".*To end it: ",
+                "");
+
+        assertThat(built(cluster, script)).containsSubsequence("id=\"night\"", "name=\"is-managed\"").contains("10.61.0.81");
+        assertThat(built(cluster, "cp \"$2\" new.xml; CIB_file=new.xml " + ending)).contains(SETTINGS).doesNotContain("is-managed");
     }
 
     @Test

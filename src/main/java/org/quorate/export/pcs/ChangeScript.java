@@ -50,9 +50,11 @@ import org.quorate.model.Value;
 
 /// Writes the change script: the pcs commands that lead from one design to another, followed by the [Runner], which applies them.
 public final class ChangeScript {
+    private static final String VERIFY = "verify";
     private static final Map<String, String> FUNCTIONS = Map.of("build",
             "builds new.xml from the current configuration, or from the CIB file that follows, and shows the impact; changes nothing",
-            "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
+            "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config",
+            VERIFY, "last, after all manual steps: waits for a stable cluster; exits with 1 if a service is down against the plan");
     private static final String BACK = "back";
 
     private final Design after;
@@ -251,39 +253,50 @@ public final class ChangeScript {
         return text.result(manualSteps.asLeftOut());
     }
 
+    /// What prevents harm comes before the first command.
     private void head(List<String> functions) {
-        String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
-        text.title(options.interruptions(), after.info(),
-                "Changes the " + whole.cluster() + " with pcs " + version.number() + ". Run as root on a cluster node"
-                        + (functions.size() > 1 ? ", in this order:" : ":"));
-        text.line("#");
-        text.line(functions.isEmpty() ? "#   No commands: pcs does not support any part of this change."
-                : "#   " + variables + "bash THIS-FILE FUNCTION");
-        text.line("#");
-        functions.forEach(name -> text.line("#   %-9s %s".formatted(name, CorosyncText.PURPOSES.getOrDefault(name, FUNCTIONS.get(name)))));
-        new CorosyncText(corosync, text, spelling).writeNotices();
+        text.title(options.interruptions(), after.info(), "Changes the " + whole.cluster() + " with pcs " + version.number() + ".");
+        manualSteps.write(text, ManualStep.Moment.BEFORE);
         text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
+        text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
+        text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));
+        usage(functions);
+        manualSteps.write(text, ManualStep.Moment.AFTER);
         text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
+        text.paragraph(parts.isEmpty() ? List.of()
+                : List.of("build keeps other settings that it finds in the cluster, such as standby and bans, and lists those that end."));
         text.paragraph(options.interruptions().isEmpty() ? List.of()
                 : List.of("The warning above is a prediction from the old version. Only the plan of build knows the cluster as it is."));
         text.paragraph(stages.description());
         text.paragraph(tasks);
-        text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));
-        text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), List.of());
         text.list(UncheckedHardware.TITLE, uncheckedHardware);
-        manualSteps.write(text);
+    }
+
+    private void usage(List<String> functions) {
+        if (functions.isEmpty()) {
+            text.lines("#\n#   No commands: pcs does not support any part of this change.");
+            return;
+        }
+        String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
+        text.paragraph(List.of("Run as root on a cluster node, in this order:"));
+        text.lines("#\n#   " + variables + "bash THIS-FILE FUNCTION\n#");
+        for (String name : functions) {
+            text.line("#   %-9s %s".formatted(name, CorosyncText.PURPOSES.getOrDefault(name, FUNCTIONS.get(name))));
+        }
+        text.line("#   %-9s %s".formatted(VERIFY, FUNCTIONS.get(VERIFY)));
+        new CorosyncText(corosync, text, spelling).writeNotices();
     }
 
     private void variables(List<String> functions) {
         text.line("#");
         runner.describe();
-        text.comment("In configuration, 'new' runs pcs on a copy of the CIB. The runner provides build, push and back.");
+        text.comment("In configuration, 'new' runs pcs on a copy of the CIB. The runner provides build, push, verify and back.");
         runner.begin();
         runner.variable("CLUSTER", whole.clusterName());
         runner.variable("BUILD", "change");
-        runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
+        runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.of(VERIFY) : Stream.of(VERIFY, BACK)));
         runner.array("SECRETS", secrets.names().stream());
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());

@@ -65,17 +65,15 @@ final class ManualSteps {
     }
 
     /// Writes the steps into the script's header.
-    void write(ScriptText text) {
-        int number = 0;
-        for (Moment moment : Moment.values()) {
-            List<ManualStep> due = at(moment, steps);
-            if (!due.isEmpty()) {
-                text.paragraph(List.of(moment == Moment.BEFORE ? "Manual steps before the script:" : "Manual steps after the script:"));
-            }
-            for (ManualStep step : due) {
-                text.block("#   %d. %s".formatted(++number, ShellQuoting.comment(step.text())),
-                        step.element().map(element -> new Origin(1, 1, List.of(element))).stream().toList());
-            }
+    void write(ScriptText text, Moment moment) {
+        List<ManualStep> due = at(moment, steps);
+        int number = moment == Moment.BEFORE ? 0 : at(Moment.BEFORE, steps).size();
+        if (!due.isEmpty()) {
+            text.paragraph(List.of(moment == Moment.BEFORE ? "Manual steps before the script:" : "Manual steps after the script:"));
+        }
+        for (ManualStep step : due) {
+            text.block("#   %d. %s".formatted(++number, ShellQuoting.comment(step.text())),
+                    step.element().map(element -> new Origin(1, 1, List.of(element))).stream().toList());
         }
     }
 

@@ -1,12 +1,14 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
@@ -138,9 +140,12 @@ public final class OperatorSettings {
                     describe(owner, name, value) + " (Pacemaker would fence a renamed remote node that begins disabled)");
         }
         Set<String> paused = isUnmanaging(name, value) ? primitive.map(OperatorSettings::pausedIntervals).orElse(Set.of()) : Set.of();
-        Set<String> pausedInDesign =
-                later.topology().named(Primitive.class, successor.name()).map(OperatorSettings::pausedIntervals).orElse(Set.of());
-        Set<String> byOperator = paused.stream().filter(interval -> !pausedInDesign.contains(interval)).collect(Collectors.toSet());
+        Optional<Primitive> designed = later.topology().named(Primitive.class, successor.name());
+        Set<String> byOperator = new HashSet<>(paused);
+        if (!paused.isEmpty() && paused.equals(primitive.map(each -> intervals(each, _ -> true)).orElse(Set.of()))) {
+            designed.ifPresent(each -> byOperator.addAll(intervals(each, _ -> true)));
+        }
+        designed.ifPresent(each -> byOperator.removeAll(pausedIntervals(each)));
         boolean isFenceDevice = primitive.filter(Primitive::isFenceDevice).isPresent();
         return new OperatorSetting(owner.key(name), describe(successor, name, value), ending(successor, name, value, isFenceDevice),
                 topology -> withMonitors(with(topology, successor, name, Optional.of(value)), successor, byOperator, true),
@@ -187,11 +192,13 @@ public final class OperatorSettings {
         return owner.withSets(topology, NvSet.with(owner.sets(topology), name, value.map(Value::of)));
     }
 
-    /// `pcs resource unmanage --monitor` also disables the monitors.
+    /// `pcs resource unmanage --monitor` also disables the monitors. If it has disabled all, new ones are disabled too.
     private static Set<String> pausedIntervals(Primitive resource) {
-        return resource.operations().stream()
-                .filter(operation -> operation.name().equals("monitor") && CibBoolean.isFalse(operation.options().getOrDefault(ENABLED,
-                        "true")))
+        return intervals(resource, monitor -> CibBoolean.isFalse(monitor.options().getOrDefault(ENABLED, "true")));
+    }
+
+    private static Set<String> intervals(Primitive resource, Predicate<Operation> monitors) {
+        return resource.operations().stream().filter(operation -> operation.name().equals("monitor") && monitors.test(operation))
                 .map(OperatorSettings::interval).collect(Collectors.toSet());
     }
 

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 
 /// The change script checks its secrets and new remote nodes before it changes anything, and shows what it will change.
 class ChangeScriptChecksTest {
@@ -97,6 +99,18 @@ class ChangeScriptChecksTest {
 
             assertThat(built.output()).contains("port: %d -> %d".formatted(old.getLocalPort(), daemon.getLocalPort()), "! far must answer");
             assertRefused(push(""), "far no longer answers at 127.0.0.1, port " + old.getLocalPort());
+        }
+    }
+
+    @Test
+    void soItDoesIfTheNodeIsAlsoRenamed() throws IOException {
+        try (Socket old = silent(); ServerSocket daemon = daemon()) {
+            Designs before = withRemote("far", LOOPBACK, old.getLocalPort());
+            Designs after = withRemote("far", LOOPBACK, daemon.getLocalPort()).change(Primitive.class, "far",
+                    connection -> Components.with(connection, "name", "near"));
+            run(before.design(), script(before, after), "bash change.bash build");
+
+            assertRefused(push(""), "far no longer answers");
         }
     }
 

@@ -209,19 +209,20 @@ class ManualStepsTest {
     }
 
     @Test
-    void theHeaderNumbersTheStepsUnderTwoHeadings() throws UnusableFileException {
-        assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).contains("""
+    void theHeaderNumbersTheStepsBeforeAndAfterItsFunctions() throws UnusableFileException {
+        assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).containsSubsequence("""
                 # Manual steps before the script:
                 #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.
-                #
+                """, "bash THIS-FILE", """
                 # Manual steps after the script:
                 #   2. Remove the old address 10.0.0.12 from n2.
                 """);
     }
 
-    /// Leaves out the steps for the key and the daemon of remote nodes.
+    /// Leaves out the steps for the key and the daemons of remote nodes, which `RemoteNodeLifeTest` covers.
     private static List<String> addressSteps(String before, String after) throws UnusableFileException {
-        return steps(before, after).stream().filter(step -> step.contains("address") && !step.contains("pacemaker_remote")).toList();
+        return steps(before, after).stream().filter(step -> step.contains("address") && !step.contains("pacemaker_remote") && !step
+                .contains("pcsd")).toList();
     }
 
     private static List<String> steps(String before, String after) throws UnusableFileException {

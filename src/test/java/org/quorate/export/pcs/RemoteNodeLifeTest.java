@@ -60,9 +60,10 @@ class RemoteNodeLifeTest {
     @Test
     void theOldAddressStaysUntilTheConnectionHasMoved() {
         assertSteps(withRemote("far", "10.0.0.31"), withRemote("far", "10.0.0.32"), "^Before.*Add the address 10.0.0.32.*keep 10.0.0.31",
+                "^After.*pcs host auth far addr=10.0.0.32",
                 "^After.*Remove the old address 10.0.0.31");
         assertSteps(withGuest("inner", "10.0.0.51"), withGuest("inner", "10.0.0.52"), "^Before.*Add the address 10.0.0.52",
-                "^After.*pcs resource restart vm", "^After.*Remove the old address 10.0.0.51");
+                "^After.*pcs resource restart vm", "^After.*pcs host auth inner", "^After.*Remove the old address 10.0.0.51");
     }
 
     @Test

@@ -131,10 +131,10 @@ class RemovalByScriptTest {
                 <resource id="stays" active="true" managed="false"/></resources></crm_mon>""");
         RealTool python = RealTool.require("python3");
 
-        assertThat(python.run(folder, "helper.py", "inactive", "state.xml", "free off many box", "unmanaged").error())
+        assertThat(python.run(folder, "helper.py", "managed", "state.xml", "free off many box").error())
                 .isEqualTo("box free\n");
         assertThat(python.run(folder, "helper.py", "inactive", "state.xml", "free off many").error()).isEqualTo("free many\n");
-        assertThat(python.run(folder, "helper.py", "inactive", "state.xml", "off many", "unmanaged").exit()).isZero();
+        assertThat(python.run(folder, "helper.py", "managed", "state.xml", "off many").exit()).isZero();
         assertThat(python.run(folder, "helper.py", "inactive", "state.xml", "off").exit()).isZero();
     }
 

@@ -1,0 +1,47 @@
+## What a run has done to services and nodes. A change script keeps two files for verify in the caller's folder:
+## RECORD.xml is the status before its first change, and RECORD.stops names the resources that the plan stops.
+
+# Prints the nodes that were fenced during a run that stops early.
+report_fencing() {
+    if [[ -z $CHANGED || -n $REPORTED || ! -s state-before.xml ]] || ! is_live; then return; fi
+    if timeout 20 crm_mon -1r --output-as=xml >state.xml 2>/dev/null &&
+        capture helper fenced state.xml state-before.xml; then
+        if [[ -s output ]]; then say "$(<output)"; fi
+    else
+        say "The cluster status cannot be read. To see whether a node was fenced, run 'pcs stonith history'."
+    fi
+}
+
+# report_status EARLIER-STATUS: fails if something is down that is not in the file "stops", or if a node was fenced.
+report_status() {
+    REPORTED=yes
+    show helper running state.xml "$@"
+}
+
+# Precedes each function that changes the cluster. The cluster may be stopped, so its status can be unknown.
+remember_status() {
+    if ! read_status state-before.xml 2>/dev/null; then
+        rm state-before.xml
+    elif [[ ! -e $RECORD.xml ]]; then
+        cp state-before.xml "$RECORD.xml"
+    fi
+}
+
+remember_stops() {
+    must helper announced-stops effects
+    cp output stops
+    cp output "$RECORD.stops"
+}
+
+# shellcheck disable=SC2034  # on_exit reads CHANGED
+verify_change() {
+    CHANGED='The change is not verified. verify itself changes nothing.'
+    if [[ -e $RECORD.stops ]]; then
+        cp "$RECORD.stops" stops
+    elif has_function push; then
+        stop "This script's push has not run in this folder. Run verify where push ran, or read 'pcs status'."
+    fi
+    if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
+    wait_for_complete_configuration
+    report_status "$RECORD.xml"
+}
