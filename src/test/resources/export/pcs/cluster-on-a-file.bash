@@ -1,6 +1,6 @@
 # Stand-ins for the commands that need a running cluster. The cluster is live.xml, and crm_simulate carries out its
-# transitions. The file "calls" lists the commands that would reach daemons or other hosts.
-# The file live.conf, if there is one, is the corosync.conf that pcs shows.
+# transitions. The file "calls" lists the commands that would reach daemons or other hosts, and "transitions" has
+# the output of crm_simulate. The file live.conf, if there is one, is the corosync.conf that pcs shows.
 #   STRANGER=HOST  pcs has not logged in to that host; the password is "right"
 #   PCSD_DOWN=NODE pcsd does not answer on that cluster node
 #   FROZEN=yes     Pacemaker does nothing
@@ -34,7 +34,7 @@ END
 
 # crm_simulate records a remote or guest node as a cluster node.
 stand_in settle <<'END'
-crm_simulate -x "$CIB_file" "$@" -S -O "$CIB_file" >/dev/null
+crm_simulate -x "$CIB_file" "$@" -S -O "$CIB_file" >>"${CIB_file%/*}/transitions"
 sed -Ei '/<node id="([a-z]+)" uname="\1"\/>/d
     s/<node_state id="([a-z]+)" uname="\1">/<node_state remote_node="true" id="\1" uname="\1" in_ccm="true">/' "$CIB_file"
 END

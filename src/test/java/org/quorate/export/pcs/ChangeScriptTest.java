@@ -422,7 +422,7 @@ class ChangeScriptTest {
     }
 
     /// without what pcs leaves behind: sections without content, and sets without values
-    private static Map<ObjectKey, Map<ValueKey, String>> values(String cib) throws UnusableFileException {
+    static Map<ObjectKey, Map<ValueKey, String>> values(String cib) throws UnusableFileException {
         XmlElement configuration =
                 XmlText.parse(cib).children().stream().filter(child -> child.name().equals("configuration")).findFirst().orElseThrow();
         return ConfigurationValues.of(configuration).entrySet().stream().filter(object -> !object.getValue().isEmpty())
