@@ -33,6 +33,11 @@ public record ExportResult(String text, List<LeftOut> leftOut, List<Origin> orig
         return lines.isEmpty() ? this : new ExportResult(String.join("\n", lines) + "\n" + text, leftOut, moved, warnings);
     }
 
+    /// Puts lines after the text.
+    public ExportResult withFooter(List<String> lines) {
+        return new ExportResult(text.stripTrailing() + "\n" + String.join("\n", lines) + "\n", leftOut, origins, warnings);
+    }
+
     /// A range of lines, counted from 1, both ends included, and the elements that they say something of.
     public record Origin(int firstLine, int lastLine, List<ElementId> elements) {
         public Origin {

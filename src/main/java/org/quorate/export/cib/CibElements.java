@@ -3,8 +3,10 @@ package org.quorate.export.cib;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.quorate.analysis.NodeIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
@@ -23,6 +25,11 @@ public record CibElements(XmlElement root, List<LeftOut> leftOut, Function<XmlEl
 
     public CibElements {
         leftOut = List.copyOf(leftOut);
+    }
+
+    /// The objects that it contains.
+    public Set<ElementId> objects() {
+        return root.all().flatMap(element -> origin.apply(element).stream()).collect(Collectors.toSet());
     }
 
     /// @throws IllegalArgumentException if the options name a target or section that there is not

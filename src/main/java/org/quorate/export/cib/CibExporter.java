@@ -35,10 +35,12 @@ public final class CibExporter implements Exporter {
     @Override
     public Optional<String> caution(ExportOptions options) {
         return options.select().isEmpty()
-                ? options.section().map(_ -> "'cibadmin --replace' replaces the whole section, including settings that administrators "
+                ? options.section().map(_ -> "The last line of the file has the command that applies it. "
+                        + "'cibadmin --replace' replaces the whole section, including settings that administrators "
                         + "changed manually. For a running cluster, check the differences first with 'quorate diff CIB DESIGN'.")
-                : Optional.of("'cibadmin --modify' merges by ID and removes nothing, so an operation with a different ID or interval "
-                        + "is duplicated. To change existing objects, use 'quorate diff CIB DESIGN --format pcs'.");
+                : Optional.of("Apply the file with 'cibadmin --modify --xml-file FILE'. That merges by ID and removes nothing, "
+                        + "so an operation with a different ID or interval is duplicated. "
+                        + "To change existing objects, use 'quorate diff CIB DESIGN --format pcs'.");
     }
 
     @Override
@@ -49,14 +51,15 @@ public final class CibExporter implements Exporter {
         String text = XmlText.of(cib.root(), (element, first, last) -> cib.origin().apply(element)
                 .ifPresent(id -> origins.add(new ExportResult.Origin(first, last, List.of(id)))));
         origins.sort(Comparator.comparingInt(ExportResult.Origin::firstLine).thenComparing(origin -> -origin.lastLine()));
-        Set<ElementId> written = origins.stream().flatMap(origin -> origin.elements().stream()).collect(Collectors.toSet());
+        Set<ElementId> written = cib.objects();
         // A node stands for its host or VM, which mostly has the same name.
         Set<ElementId> machines = written.stream().flatMap(id -> design.topology().find(id).flatMap(References::machine).stream())
                 .collect(Collectors.toSet());
         options.select().stream().filter(id -> !written.contains(id) && !machines.contains(id))
                 .forEach(id -> leftOut.add(notWritten(design, id)));
         leftOut.addAll(OmittedServices.of(design.topology(), options.select(), written));
-        return new ExportResult(text, leftOut, origins)
+        ExportResult result = new ExportResult(text, leftOut, origins);
+        return (options.isPartial() ? Fragment.withInstructions(result, cib, design, options) : result)
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
     }
 

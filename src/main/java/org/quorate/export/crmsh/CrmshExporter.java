@@ -14,6 +14,7 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.Exporter;
 import org.quorate.export.InitialDefaults;
+import org.quorate.export.Prerequisites;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
@@ -33,6 +34,8 @@ public final class CrmshExporter implements Exporter {
     private static final Pattern UNQUOTABLE = Pattern.compile("\\\\(\"|$)");
     private static final String LEVELS = "fencing-topology";
     private static final Set<String> REFERENCES = Set.of("rsc", "with-rsc", "first", "then", "reference", "template");
+    private static final List<String> APPLICATION = List.of("",
+            "# Apply this file on a cluster node. Objects that already exist are replaced.", "# crm configure load update THIS-FILE");
 
     @Override
     public String format() {
@@ -86,8 +89,13 @@ public final class CrmshExporter implements Exporter {
             }
         });
         List<String> warnings = WatchdogTimeout.refusals(design.topology(), text.lines());
-        return new ExportResult(String.join("\n", text.lines()), leftOut, text.origins(), warnings)
-                .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
+        ExportResult result = new ExportResult(String.join("\n", text.lines()), leftOut, text.origins(), warnings);
+        if (options.isPartial() && !result.text().isEmpty()) {
+            result = result.withHeader(Prerequisites.of(design.topology(), cib.objects(), result.text()).stream().map("# "::concat)
+                    .toList())
+                    .withFooter(APPLICATION);
+        }
+        return result.withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
     }
 
     /// Loading replaces only a set with the same id. The set with which the distribution starts would otherwise override the design's.

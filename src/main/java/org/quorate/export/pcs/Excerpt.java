@@ -1,9 +1,14 @@
 package org.quorate.export.pcs;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.InitialDefaults;
+import org.quorate.export.Prerequisites;
 import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -11,11 +16,13 @@ import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
+import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
 
-/// The commands of one section or of selected elements, to be read or to be run by hand on a copy of the configuration.
+/// The commands of one section or of selected elements, with what must be in place and the command that applies them.
 final class Excerpt {
     private final PcsPlan plan;
     private final ExportOptions options;
@@ -40,14 +47,50 @@ final class Excerpt {
         return isConcerned ? RuntimeNotes.singlePush(topology) : Optional.empty();
     }
 
-    ExportResult render(Topology topology) {
-        caution(topology, options).ifPresent(text::comment);
-        text.comment("Commands for work.xml, a copy of the configuration (pcs cluster cib work.xml)");
-        WatchdogNotice.unchecked(topology, options).forEach(text::comment);
+    /// @param replacesDefaults see [InitialDefaults#areReplaced]
+    ExportResult render(Topology topology, boolean replacesDefaults) {
         List<Part> parts = plan.parts().stream().filter(part -> options.section().map(part.section()::equals).orElse(true))
                 .map(part -> part.withSteps(part.steps().stream().filter(this::isWanted).toList())).filter(part -> !part.steps().isEmpty()).toList();
-        text.parts(parts, Spelling.excerpt(version), "");
-        return text.result(plan.leftOut()).withWarnings(PcsRefusals.of(topology, parts, PcsRefusals.WILL_REFUSE));
+        if (parts.isEmpty()) {
+            text.comment("The selection needs no pcs command.");
+        } else {
+            commands(topology, parts, replacesDefaults);
+        }
+        ExportResult commands = text.result(plan.leftOut()).withWarnings(PcsRefusals.of(topology, parts, PcsRefusals.WILL_REFUSE));
+        Set<ElementId> written = commands.origins().stream().flatMap(origin -> origin.elements().stream()).collect(Collectors.toSet());
+        List<String> header = new ArrayList<>(caution(topology, options).stream().toList());
+        header.addAll(WatchdogNotice.unchecked(topology, options));
+        header.addAll(Prerequisites.of(topology, written, commands.text()));
+        return commands.withHeader(header.stream().map(line -> "# " + ShellQuoting.comment(line)).toList());
+    }
+
+    /// The subshell lets a failure end the commands, but not the terminal into which they were pasted.
+    private void commands(Topology topology, List<Part> parts, boolean replacesDefaults) {
+        text.lines("""
+                # Run these commands in bash, as root on a cluster node. Only the last one changes the cluster.
+                # The earlier ones build work.xml, and delete it after a failure. pcs skips objects that already exist.
+                (
+                set -e; trap 'rm -f work.xml' ERR; umask 077
+                pcs cluster cib before.xml; cp before.xml work.xml""");
+        text.lines(RepeatableSteps.FUNCTIONS);
+        if (replacesDefaults) {
+            BuildText.withoutInitialSet("work.xml").forEach(text::line);
+        }
+        RepeatableSteps steps = new RepeatableSteps(topology, Spelling.excerpt(version), text);
+        String title = "";
+        for (Part part : parts) {
+            if (!part.title().equals(title)) {
+                title = part.title();
+                text.line("");
+                text.comment(title);
+            }
+            steps.write(part.steps());
+        }
+        text.lines("""
+                )
+
+                # To review the result first:  pcs -f work.xml config
+                pcs cluster cib-push work.xml diff-against=before.xml""");
     }
 
     private boolean isWanted(Step step) {

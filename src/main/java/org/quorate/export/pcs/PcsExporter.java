@@ -25,7 +25,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Topology;
 
 /// A design as a bash script that builds the cluster with pcs 0.10, 0.11 or 0.12: `plain` has nothing but pcs's commands, `guarded` shows
-/// a plan and asks. A section of the CIB or selected elements come as the bare commands.
+/// a plan and asks. A section of the CIB or selected elements come as an [Excerpt].
 public final class PcsExporter implements Exporter {
     private static final String PLAIN = "plain";
     private static final String GUARDED = "guarded";
@@ -49,7 +49,7 @@ public final class PcsExporter implements Exporter {
                 Stream.concat(NodeFencing.missing(design.topology(), options.select()).stream(), adapted.leftOut().stream()).toList());
         boolean embedsCib = embedsCib(options);
         if (options.isPartial()) {
-            return new Excerpt(plan, version, options).render(exported);
+            return new Excerpt(plan, version, options).render(exported, InitialDefaults.areReplaced(design, options));
         }
         List<String> refusals = new ArrayList<>(options.target().isPresent() ? List.of() : UnknownPlatform.warnings(design.topology()));
         refusals.addAll(PcsRefusals.of(exported, plan.parts(), embedsCib ? "pcs would refuse" : PcsRefusals.WILL_REFUSE));

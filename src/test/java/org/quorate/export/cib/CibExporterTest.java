@@ -104,9 +104,13 @@ class CibExporterTest {
     @Test
     void writesOneSection() {
         assertThat(export(design(primitive("web")), ExportOptions.DEFAULT.withSection("resources")).text()).isEqualTo("""
+                <!-- Before you apply this: -->
+                <!--   - Install ocf:pacemaker:Dummy on each node that can run such a resource. -->
                 <resources>
                   <primitive id="web" class="ocf" type="Dummy" provider="pacemaker"/>
                 </resources>
+                <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
+                <!-- cibadmin -M -c -o configuration -x THIS-FILE -->
                 """);
         assertThatThrownBy(() -> export(design(), ExportOptions.DEFAULT.withSection("nonsense"))).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("nonsense is not a CIB section. Use one of: crm_config, nodes,");
@@ -130,6 +134,8 @@ class CibExporterTest {
         ExportResult result = export(design(host, group, primitive("a"), primitive("b")),
                 ExportOptions.DEFAULT.withSelect(List.of(ElementId.of("resource.a"), host.id())));
         assertThat(result.text()).isEqualTo("""
+                <!-- Before you apply this: -->
+                <!--   - Install ocf:pacemaker:Dummy on each node that can run such a resource. -->
                 <configuration>
                   <resources>
                     <group id="g">
@@ -137,9 +143,12 @@ class CibExporterTest {
                     </group>
                   </resources>
                 </configuration>
+                <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
+                <!-- An existing group gets new members at its end, even if they come earlier here. -->
+                <!-- cibadmin -M -x THIS-FILE -->
                 """);
         assertThat(result.leftOut()).containsExactly(LeftOut.of(host.id(), "The host h: a CIB does not describe hardware."));
-        assertThat(result.origins()).extracting(ExportResult.Origin::firstLine).containsExactly(3, 4);
+        assertThat(result.origins()).extracting(ExportResult.Origin::firstLine).containsExactly(5, 6);
     }
 
     @Test

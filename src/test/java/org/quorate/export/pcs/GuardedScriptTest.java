@@ -236,13 +236,14 @@ class GuardedScriptTest {
     }
 
     @Test
-    void givesTheBareCommandsOfASectionOrOfElements() {
+    void givesTheCommandsOfASectionOrOfElements() {
         PcsExporter exporter = new PcsExporter();
 
         assertThat(exporter.export(small().design(), ExportOptions.DEFAULT.withSection("constraints")).text())
-                .endsWith("\n# Constraints\npcs -f work.xml constraint location add loc-web-guest1 web guest1 INFINITY\n").doesNotContain("create");
+                .contains("\n    pcs -f work.xml constraint location add loc-web-guest1 web guest1 INFINITY\nfi\n)\n").doesNotContain("create");
         assertThat(exporter.export(small().design(), ExportOptions.DEFAULT.withSelect(List.of(Designs.id("web")))).text())
-                .endsWith("\n# Resources\npcs -f work.xml resource create --no-default-ops web ocf:heartbeat:Dummy\npcs -f work.xml resource op remove web monitor\n")
+                .contains("then\n    pcs -f work.xml resource create --no-default-ops web ocf:heartbeat:Dummy\n"
+                        + "    pcs -f work.xml resource op remove web monitor\nfi\n)\n")
                 .doesNotContain("vm1");
         assertThatIllegalArgumentException().isThrownBy(() -> exporter.export(small().design(), ExportOptions.DEFAULT.withSection("moon")))
                 .withMessageContaining("the section moon. Use one of: crm_config, resources, constraints");

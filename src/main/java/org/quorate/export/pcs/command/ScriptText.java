@@ -111,8 +111,12 @@ public final class ScriptText {
                 line(indentation + spelling.headed(part.title()));
             }
             last = part.title();
-            part.steps().forEach(step -> step(step, spelling, indentation));
+            steps(part.steps(), spelling, indentation);
         }
+    }
+
+    public void steps(List<Step> steps, Spelling spelling, String indentation) {
+        steps.forEach(step -> step(step, spelling, indentation));
     }
 
     private void step(Step step, Spelling spelling, String indentation) {

@@ -1,0 +1,172 @@
+package org.quorate.export.pcs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
+import org.quorate.RealTool;
+import org.quorate.RealTool.Outcome;
+import org.quorate.designfile.DesignFile;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.Needs;
+import org.quorate.export.formats.Exporters;
+import org.quorate.model.ClusterElement;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Foreign;
+import org.quorate.model.Tag;
+
+/// A partial export says what it needs. Real tools run exactly its commands on the file `live.xml`.
+class FragmentsTest {
+
+    private static final Path CASES = Path.of("src/test/resources/cases");
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "pcs", "crmsh"})
+    void namesWhatMustBeInPlace(String format) throws Exception {
+        Design design = read("changes/guest.yaml");
+
+        assertThat(export(format, design, withNeeds(design, "wiki"))).contains("On g2: copy /etc/pacemaker/authkey", "pacemaker_remote",
+                "port 3121", "Install ocf:heartbeat:VirtualDomain and ocf:heartbeat:Dummy").doesNotContain("On r2", "Make sure", "SECRET");
+        assertThat(export(format, design, withNeeds(design, "r2"))).contains("On r2: copy /etc/pacemaker/authkey", "can fence the node",
+                "Replace each QUORATE-SECRET placeholder");
+        assertThat(export(format, design, ExportOptions.DEFAULT.withSelect(ids(design, "wiki-on-g2"))))
+                .contains("Make sure that the cluster has wiki and g2.").doesNotContain("authkey");
+        assertThat(export(format, design, ExportOptions.DEFAULT)).doesNotContain("Before you apply this");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "pcs"})
+    void addsAGuestBesideASharedConstraintAndCanBeRepeated(String format) throws Exception {
+        Design design = read("changes/guest.yaml");
+        start(read("changes/one-vm.yaml"));
+
+        for (int run = 0; run < 2; run++) {
+            assertApplies(format, design, withNeeds(design, "wiki"));
+
+            assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
+        }
+    }
+
+    @Test
+    void mergesXmlWithObjectsThatPcsHasCreated() throws Exception {
+        Design design = read("changes/guest.yaml");
+        Files.writeString(folder.resolve("live.xml"), Comparison.withNodes(0));
+        assertApplies("pcs", design, withNeeds(design, "wiki"));
+        String built = live();
+
+        assertApplies("cib", design, withNeeds(design, "wiki"));
+
+        assertThat(live()).contains("vms-on-cluster-nodes").isEqualTo(built);
+    }
+
+    @Test
+    void anExistingGroupOrTagGetsItsNewMembers() throws IOException {
+        start(Designs.cluster().nodes(2).resource("a").resource("c").group("g", "a", "c").with(tag("a")).design());
+        Design design = Designs.cluster().nodes(2).resource("a").resource("b").resource("c").group("g", "a", "b", "c").with(tag("a", "b"))
+                .design();
+
+        assertApplies("pcs", design, withNeeds(design, "t"));
+
+        assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    @Test
+    void anExistingVmBecomesAGuestNode() throws IOException {
+        start(Designs.cluster().nodes(2).resource("vm").design());
+        Design design = Designs.cluster().nodes(2).resource("vm").meta("vm", "remote-node", "guest").design();
+
+        assertApplies("pcs", design, withNeeds(design, "vm"));
+
+        assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    @Test
+    void aFencingLevelWithOtherDevicesStopsTheCommandsBeforeThePush() throws IOException {
+        Designs earlier = Designs.cluster().nodes(2).fence("old", "fence_ipmilan", "node1").level("node1", 1, "old");
+        Design design = Designs.cluster().nodes(2).resource("web").level("node1", 1, "old").fence("old", "fence_ipmilan", "node1").design();
+        start(earlier.design());
+        assertApplies("pcs", design, ExportOptions.DEFAULT.withSection("fencing-topology"));
+        Files.writeString(folder.resolve("live.xml"), Files.readString(folder.resolve("live.xml")).replace("devices=\"old", "devices=\"x"));
+        String before = live();
+
+        Outcome outcome = apply("pcs", design, ExportOptions.DEFAULT.withSelect(List.copyOf(design.topology().elements().ids())));
+
+        assertThat(outcome.exit()).isNotZero();
+        assertThat(outcome.error()).contains("exists with other resources");
+        assertThat(live()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "pcs"})
+    void aSectionIsAppliedEvenIfTheClusterLacksIt(String format) throws IOException {
+        start(Designs.cluster().nodes(2).resource("a").design());
+        Design design = Designs.cluster().nodes(2).resource("a").with(tag("a")).design();
+
+        assertApplies(format, design, ExportOptions.DEFAULT.withSection("tags"));
+
+        assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "pcs"})
+    void theDefaultsOfADesignReplaceThoseOfRhel(String format) throws Exception {
+        Files.writeString(folder.resolve("live.xml"), Files.readString(CASES.resolve("upstream/new-rhel-cib.xml")));
+
+        assertApplies(format, read("upstream/sticky.yaml"), ExportOptions.DEFAULT.withSection("rsc_defaults"));
+
+        assertThat(live().lines().filter(line -> line.contains("resource-stickiness"))).singleElement().asString().contains("100");
+    }
+
+    private void assertApplies(String format, Design design, ExportOptions options) throws IOException {
+        Outcome outcome = apply(format, design, options);
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+    }
+
+    private Outcome apply(String format, Design design, ExportOptions options) throws IOException {
+        RealTool.require("pcs");
+        String text = export(format, design, options);
+        Files.writeString(folder.resolve("THIS-FILE"), text);
+        String commands = format.equals("pcs") ? text : text.lines().toList().getLast().replaceAll("^<!-- | -->$", "");
+        return new ScriptRun(folder, commands).run(Map.of("CIB_file", folder.resolve("live.xml").toString()));
+    }
+
+    private void start(Design design) throws IOException {
+        Files.writeString(folder.resolve("live.xml"), export("cib", design, ExportOptions.DEFAULT));
+    }
+
+    private String live() throws IOException {
+        return Comparison.built(Files.readString(folder.resolve("live.xml")));
+    }
+
+    private static String export(String format, Design design, ExportOptions options) {
+        return Exporters.named(format).orElseThrow().export(design, options).text();
+    }
+
+    private static ExportOptions withNeeds(Design design, String name) {
+        return ExportOptions.DEFAULT.withSelect(Needs.of(design.topology(), ids(design, name)));
+    }
+
+    private static List<ElementId> ids(Design design, String name) {
+        return List.of(design.topology().named(ClusterElement.class, name).orElseThrow().id());
+    }
+
+    private static Tag tag(String... members) {
+        return new Tag(Designs.id("t"), "t", List.of(members), Foreign.NONE);
+    }
+
+    private static Design read(String name) throws Exception {
+        return DesignFile.read(CASES.resolve(name)).design();
+    }
+}
