@@ -1,3 +1,10 @@
+# With remote or guest nodes, the play could not run again to complete the cluster nodes.
+if [[ -n ${FAILED_HOSTS-} ]]; then
+    echo "No remote or guest node was added, because the play has failed on $FAILED_HOSTS." >&2
+    echo "Correct the error, and run the playbook again." >&2
+    exit 1
+fi
+
 # check_node NODE ADDRESS PORT SECONDS: notes a failure unless pacemaker_remote accepts this node's key.
 # SECONDS is the time to boot, counted from the start of the task.
 failed=0

@@ -70,8 +70,10 @@ record Join(List<Remote> nodes, Set<ElementId> objects) {
                     isGuest(remote) ? "\"$BOOT_SECONDS\"" : "0"));
         }
         script.add("require_checked_nodes");
+        Map<String, Object> environment = map("BOOT_SECONDS", new Expression("guest_boot_seconds | d(%d) | int".formatted(BOOT_SECONDS)),
+                "SKIP_REMOTE_CHECK", new Expression("'yes' if skip_remote_check | d(false) | bool else ''"),
+                "FAILED_HOSTS", new Expression("ansible_play_hosts_all | difference(ansible_play_hosts) | join(', ')"));
         return ShellTask.query("Check port and key of the remote and guest nodes", script, "joining_nodes", "run_once", true,
-                "when", "not skip_remote_check | d(false) | bool",
-                "environment", map("BOOT_SECONDS", new Expression("guest_boot_seconds | d(%d) | int".formatted(BOOT_SECONDS))));
+                "environment", environment);
     }
 }

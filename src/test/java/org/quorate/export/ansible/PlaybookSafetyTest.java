@@ -55,6 +55,8 @@ class PlaybookSafetyTest {
             assertSucceeds(run.script(check));
         }
         assertFails(run.script(check), "does not answer");
+        assertSucceeds(run.script(check, "SKIP_REMOTE_CHECK=yes"));
+        assertFails(run.script(check, "SKIP_REMOTE_CHECK=yes", "FAILED_HOSTS=oak2"), "has failed on oak2");
     }
 
     /// pcs has no words for the description, so the VM is created from XML.
