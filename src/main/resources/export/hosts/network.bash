@@ -1,4 +1,4 @@
-## Addresses, names and the firewall
+## Addresses, bonds, names and the firewall
 
 is_numeric() { [[ $1 == *:* || $1 =~ ^[0-9.]+$ ]]; }
 interfaces_in() { ip -o address show to "$1" 2>/dev/null | awk '{print $2}'; }
@@ -17,6 +17,42 @@ need_own_addresses() {
             failed "This machine does not have the address $address" '' 'Configure the address, or correct the design.'
         fi
     done
+}
+
+# need_bond NETWORK SUBNET PORTS
+need_bond() {
+    local device bond each ports working use="the network $1"
+    read -r device < <(interfaces_in "$2")
+    if [[ -z $device ]]; then
+        failed "This machine has no address in $2 ($use)" '' "Configure it on a bond of $3 ports, or correct the design." && return
+    fi
+    for each in $(interfaces_below "$device"); do
+        case $(ip -d -o link show dev "$each" 2>/dev/null) in
+            *'\    bond '*) bond=$each && break ;;
+            *'\    team '* | *'\    openvswitch '* | '') unchecked "The bond of $use: verify the ports of $each manually" && return ;;
+        esac
+    done
+    if [[ -z ${bond-} ]]; then
+        failed "$device ($use) is not on a bond" '' "Bond $3 ports, as predictions assume, or correct the design." && return
+    fi
+    ports=$(ip -o link show master "$bond" | grep -c .) working=$(ip -o link show master "$bond" | grep -c '[<,]LOWER_UP[,>]')
+    if ((working >= $3)); then
+        passed "The bond $bond ($use) has $working ports with a link"
+    else
+        failed "The bond $bond ($use) has a link on $working of $ports ports; expected $3" '' 'Add the missing ports, and check their cables.'
+    fi
+}
+
+# Prints an interface, and those that carry it: the parent of a VLAN, and the ports of a bridge.
+interfaces_below() {
+    local each line
+    echo "$1"
+    line=$(ip -d -o link show dev "$1" 2>/dev/null)
+    if [[ $line =~ ^[0-9]+:\ [^\ ]+@([^\ ]+):\ .*'\    '(vlan|macvlan|ipvlan)\  ]]; then
+        interfaces_below "${BASH_REMATCH[1]}"
+    elif [[ $line == *'\    bridge '* ]]; then
+        for each in $(ip -o link show master "$1" | awk -F '[ :@]+' '{print $2}'); do interfaces_below "$each"; done
+    fi
 }
 
 # need_names ROLE...: the names of the machines with these roles, and addresses that are names.

@@ -10,6 +10,26 @@ need_path() {
     failed "$1 does not exist ($2)" '' 'Provide it on this machine, or correct the design.' && return 1
 }
 
+# need_mount STORAGE ADDRESS...: reads only the table of mounts, because a server that does not answer would block any access.
+need_mount() {
+    local target options address found='' use="the disks of VMs on $1"
+    has findmnt || give_up "The NFS mount for $use: finding it needs findmnt" || return
+    while read -r target options; do
+        for address in "${@:2}"; do
+            if [[ ,$options, != *",addr=$address,"* ]]; then continue; fi
+            if [[ ,$options, == *,rw,* ]]; then passed "$target is mounted from $address ($use)" && return; fi
+            found=$target
+        done
+    done < <(findmnt -rn -t nfs,nfs4 -o TARGET,OPTIONS)
+    if [[ -n $found ]]; then
+        failed "$found is mounted read-only ($use)" '' 'Export and mount it for writing.'
+    elif findmnt -rn -t autofs -o TARGET | grep -qvE '^/(proc|boot|efi)(/|$)'; then
+        unchecked "The NFS mount for $use: it is not mounted now, but an automount may provide it"
+    else
+        failed "Nothing is mounted from ${*:2} ($use)" '' 'Add the NFS export to /etc/fstab and mount it, or correct the design.'
+    fi
+}
+
 # Looks at the sockets, because virsh could start libvirtd and with it a VM.
 need_libvirt() {
     if [[ -S /run/libvirt/libvirt-sock || -S /run/libvirt/virtqemud-sock ]]; then

@@ -144,9 +144,25 @@ public final class StorageUse {
 
     /// Returns the objects of the design that serve the storage of a resource.
     private Stream<Part> servers(Primitive primitive) {
+        return storageFlows(primitive).flatMap(StorageUse::servers);
+    }
+
+    private static Stream<Part> servers(Flow flow) {
+        return flow.destinations().stream().flatMap(server -> server.needs().stream());
+    }
+
+    private Stream<Flow> storageFlows(Primitive primitive) {
         return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().of(primitive, node).stream())
-                .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE).flatMap(flow -> flow.destinations().stream())
-                .flatMap(server -> server.needs().stream());
+                .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE);
+    }
+
+    /// Returns, for each volume that a resource uses, the storages that have a copy of it.
+    public List<List<SharedStorage>> copiesUsedBy(Primitive primitive) {
+        return storageFlows(primitive).map(this::storages).filter(copies -> !copies.isEmpty()).distinct().toList();
+    }
+
+    private List<SharedStorage> storages(Flow flow) {
+        return servers(flow).flatMap(part -> facts.topology().find(part.element(), SharedStorage.class).stream()).distinct().toList();
     }
 
     /// Returns the storages whose failure may stop more resources than the design shows.

@@ -40,6 +40,10 @@ public sealed interface Need {
     record OwnAddresses() implements Need {
     }
 
+    /// @param subnet or the machine's address; it identifies the interface
+    record Bond(String network, String subnet, int ports) implements Need {
+    }
+
     /// The names of all machines with these roles resolve.
     record NameResolution(List<HostRole> roles) implements Need {
     }
@@ -84,6 +88,12 @@ public sealed interface Need {
 
     /// A file or device.
     record ExistingPath(String path, String resource) implements Need {
+    }
+
+    /// An NFS export with the disks of VMs, which no resource mounts.
+    ///
+    /// @param addresses of the storage and its mirrors, of which one is enough
+    record NfsMount(String storage, List<String> addresses) implements Need {
     }
 
     record Libvirt(PackageChoice packages) implements Need {

@@ -18,6 +18,8 @@ public record Preparation(HostRole role, List<PreparedHost> hosts, Map<Need, Lis
         list.hosts().forEach(host -> list.add(host.element(), stack.programs(host)));
         resources.addSoftware();
         list.hosts().forEach(host -> list.add(host.element(), stack.network(host)));
+        BondNeeds bonds = new BondNeeds(facts.topology());
+        list.hosts().forEach(host -> list.add(host.element(), bonds.of(host)));
         resources.addServerPorts(listening);
         list.hosts().forEach(host -> list.add(host.element(), stack.services(host)));
         new SbdNeeds(facts, list).add();

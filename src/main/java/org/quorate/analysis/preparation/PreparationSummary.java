@@ -80,6 +80,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.Service(var unit, var state) -> service(unit, state);
             case Need.OpenPort(var port, var use, _) -> entry("Open ports", "%s (%s)".formatted(port, use));
             case Need.OwnAddresses _ -> entry("Addresses", "configured as in the design");
+            case Need.Bond(var network, _, var ports) -> entry("Bonds", "%s (%d ports)".formatted(network, ports));
             case Need.NameResolution(var roles) -> names(hosts.stream().filter(host -> roles.contains(host.role())).toList());
             case Need.TimeSynchronisation _ -> entry("Time", "the clock is synchronised");
             case Need.HaclusterPassword _ -> entry("Account", "set the same password for hacluster");
@@ -93,6 +94,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.SbdDisk disk -> entry("Disks and files", disk.device());
             case Need.StartTimeout(var unit, var seconds) -> entry("SBD", "TimeoutStartSec=%d for %s.service".formatted(seconds, unit));
             case Need.ExistingPath path -> entry("Disks and files", path.path());
+            case Need.NfsMount mount -> entry("NFS mounts", "the disks of VMs on " + mount.storage());
             case Need.Libvirt(var packages) ->
                     Stream.concat(packages("libvirtd", packages).stream(), service("libvirt", Need.ServiceState.RUNNING).stream()).toList();
             case Need.VmDefinition _ -> entry("VMs", "the libvirt definition, disks and bridges of each VM, without autostart");

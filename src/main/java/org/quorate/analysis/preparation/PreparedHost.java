@@ -19,7 +19,9 @@ import org.quorate.model.QuorumDevice;
 /// @param element   its node or quorum device
 /// @param otherName a second host name by which it is recognised
 /// @param addresses at which the cluster reaches it; numeric, or names
-public record PreparedHost(ElementId element, String name, HostRole role, String otherName, List<String> addresses) {
+/// @param machine   its host or VM, or the place of a quorum device; empty: not known
+public record PreparedHost(ElementId element, String name, HostRole role, String otherName, List<String> addresses,
+        Optional<ElementId> machine) {
 
     /// Returns the nodes in their order, and then the qnetd host.
     public static List<PreparedHost> all(Facts facts) {
@@ -32,7 +34,7 @@ public record PreparedHost(ElementId element, String name, HostRole role, String
             List<String> addresses = written.stream().filter(address -> !address.isBlank()).toList();
             String machine = facts.topology().find(node.machine(), Machine.class).map(Machine::name).orElse(node.name());
             hosts.add(new PreparedHost(node.element(), node.name(), HostRole.of(node), machine,
-                    addresses.isEmpty() ? List.of(node.name()) : addresses));
+                    addresses.isEmpty() ? List.of(node.name()) : addresses, node.machine()));
         }
         facts.topology().quorumDevice().ifPresent(device -> hosts.add(qnetdHost(facts, device)));
         return hosts;
@@ -42,6 +44,7 @@ public record PreparedHost(ElementId element, String name, HostRole role, String
         Optional<String> hostName = device.host().filter(host -> !Addresses.isNumeric(host));
         String name = device.place().flatMap(facts.nodes()::on).map(Node::name)
                 .or(() -> facts.topology().find(device.place(), Machine.class).map(Machine::name)).or(() -> hostName).orElse(device.name());
-        return new PreparedHost(device.id(), name, HostRole.QNETD_HOST, device.host().orElse(name), device.host().stream().toList());
+        return new PreparedHost(device.id(), name, HostRole.QNETD_HOST, device.host().orElse(name), device.host().stream().toList(),
+                device.place());
     }
 }

@@ -2,8 +2,10 @@ package org.quorate.analysis.preparation;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,17 +15,20 @@ import org.quorate.agents.Asset;
 import org.quorate.agents.Packages;
 import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.ListeningPorts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
+import org.quorate.analysis.StorageUse;
 import org.quorate.model.AgentName;
 import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.SharedStorage;
 
 /// Derives the needs of resources, fence devices and alerts on the nodes where they can run.
 final class WorkloadNeeds {
@@ -147,12 +152,38 @@ final class WorkloadNeeds {
                 primitive.parameter("config").ifPresent(path -> list.add(nodes, List.of(new Need.VmDefinition(path, primitive.name()))));
             }
         });
+        addStorageOfVms();
         facts.topology().all(Alert.class)
                 .forEach(alert -> list.add(clusterNodes, List.of(new Need.ExistingPath(alert.path(), alert.name()))));
         for (Node target : facts.nodes().all()) {
             List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : facts.fencing().devicesFor(target);
             devices.forEach(device -> addFenceDevice(device, target));
         }
+    }
+
+    /// The cluster itself provides a storage that one of its file systems or pools uses.
+    private void addStorageOfVms() {
+        StorageUse use = StorageUse.of(facts);
+        List<SharedStorage> managed =
+                facts.primitives(AgentTrait.STORAGE).flatMap(each -> use.copiesUsedBy(each).stream()).flatMap(List::stream).toList();
+        places.forEach((primitive, nodes) -> {
+            if (facts.agent(primitive).is(AgentTrait.MACHINE)) {
+                list.add(nodes, use.copiesUsedBy(primitive).stream().filter(copies -> Collections.disjoint(copies, managed))
+                        .map(WorkloadNeeds::access).toList());
+            }
+        });
+    }
+
+    private static Need access(List<SharedStorage> copies) {
+        String names = String.join(" or ", copies.stream().map(SharedStorage::name).toList());
+        Optional<String> protocol = copies.getFirst().protocol().map(String::strip);
+        List<String> addresses = copies.stream().flatMap(copy -> copy.ports().stream()).flatMap(port -> port.fixedAddress().stream())
+                .distinct().toList();
+        boolean isNfs = protocol.filter(name -> name.toLowerCase(Locale.ROOT).startsWith("nfs")).isPresent();
+        if (isNfs && !addresses.isEmpty() && addresses.stream().allMatch(Addresses::isNumeric)) {
+            return new Need.NfsMount(names, addresses);
+        }
+        return new Need.ManualCheck("access to the disks of VMs on " + names + protocol.map(" (%s)"::formatted).orElse(""));
     }
 
     private void addFenceDevice(FenceDevice device, Node target) {

@@ -29,6 +29,7 @@ record CheckCall(String library, List<String> words) {
             case Need.Service(var unit, var state) -> service(unit, state);
             case Need.OpenPort(var port, var use, var subnets) -> call("network", "need_port", port, use).with(subnets);
             case Need.OwnAddresses _ -> call("network", "need_own_addresses");
+            case Need.Bond(var network, var subnet, var ports) -> call("network", "need_bond", network, subnet, Integer.toString(ports));
             case Need.NameResolution(var roles) -> call("network", "need_names").with(roles.stream().map(CheckCall::function).toList());
             case Need.TimeSynchronisation(var packages) -> call("software", "need_time").with(packages(packages));
             case Need.HaclusterPassword _ -> call("cluster", "need_password");
@@ -42,6 +43,7 @@ record CheckCall(String library, List<String> words) {
             case Need.SbdDisk(var device, var watchdog, var wait) -> call("sbd", "need_sbd_disk", device, text(watchdog), text(wait));
             case Need.StartTimeout(var unit, var seconds) -> call("sbd", "need_start_timeout", unit, Long.toString(seconds));
             case Need.ExistingPath(var path, var resource) -> call("storage", "need_path", path, "for " + resource);
+            case Need.NfsMount(var storage, var addresses) -> call("storage", "need_mount", storage).with(addresses);
             case Need.Libvirt(var packages) -> call("storage", "need_libvirt").with(packages(packages));
             case Need.VmDefinition(var path, var resource) -> call("storage", "need_vm", path, resource);
             case Need.Qnetd(var port) -> call("qnetd", "need_qnetd", Integer.toString(port));

@@ -2,6 +2,8 @@ package org.quorate.analysis.preparation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.hosts.HostsExporter;
 import org.quorate.export.pcs.PcsExporter;
@@ -45,6 +48,26 @@ class PreparationTest {
                 .containsEntry("Configured applications", "apache (on guest1 and guest2); pgsql (on guest3); postfix (on guest4)");
         assertThat(all.get(2).topics().get("Disabled if installed")).contains("sbd_remote", "postgresql (on guest3)");
         assertThat(all.getLast().topics()).containsKeys("Time", "Account");
+    }
+
+    private static Map<Need, List<String>> schoolNeeds(String old, String replacement) throws Exception {
+        String text = Files.readString(Path.of("src/test/resources/cases/agreement/after-plan.yaml")).replace(old, replacement);
+        return needs(Facts.of(DesignText.parse("school", text).design().topology()), HostRole.CLUSTER_NODE);
+    }
+
+    @Test
+    void nodesNeedTheirBondsAndTheStorageOfVms() throws Exception {
+        List<String> all = List.of("node1", "node2", "node3");
+
+        assertThat(schoolNeeds("", "")).containsEntry(new Need.Bond("ring0", "10.0.0.0/24", 2), all)
+                .containsEntry(new Need.Bond("storage", "10.0.3.0/24", 2), all)
+                .containsEntry(new Need.NfsMount("filer", List.of("10.0.3.14")), all);
+        assertThat(schoolNeeds("protocol: NFS", "protocol: iSCSI"))
+                .containsEntry(new Need.ManualCheck("access to the disks of VMs on filer (iSCSI)"), all);
+        assertThat(schoolNeeds("- {network: storage, through: sw-1-2}", "- {network: storage, through: sw-1-2, address: 10.0.3.99}"))
+                .containsEntry(new Need.ManualCheck("a bond or multipath over 2 ports on the network storage"), all);
+        assertThat(schoolNeeds("        - {network: ring0, through: sw-1-2}\n", "").keySet()).filteredOn(Need.Bond.class::isInstance)
+                .containsExactly(new Need.Bond("storage", "10.0.3.0/24", 2));
     }
 
     @Test

@@ -134,6 +134,44 @@ class HostScriptTest {
         assertThat(on("remote1", "cat /etc/units/{pcsd,pacemaker_remote}").output().lines()).containsOnly("enabled active");
     }
 
+    /// Not every kernel has bonding and NFS, so `ip` reports the bridge bond0 as a bond, and `findmnt` reads the file mounts.
+    @Test
+    void bondsAndMountsAreChecked() throws IOException, UnusableFileException {
+        export(DesignFile.read(Path.of("src/test/resources/cases/agreement/after-plan.yaml")).design());
+        String output = on("node1", """
+                ip() { command ip "$@" | sed '/^[0-9]*: bond0:/s/    bridge /    bond /'; }
+                findmnt() { command findmnt --tab-file mounts "$@"; }
+                source <(sed '$d' hosts.sh)
+                check() { need_bond storage 10.0.3.0/24 2; }
+                mounted() { echo "$1" >mounts; need_mount filer 10.0.3.14; }
+                declare -f cluster_node | grep -E 'need_(bond|mount)'
+                check
+                ip link add name bond0 up type bridge; ip link add link bond0 name upper up type macvlan
+                ip address add 10.0.3.11/24 dev eth0; check
+                ip address del 10.0.3.11/24 dev eth0; ip address add 10.0.3.11/24 dev upper
+                for n in 1 2; do ip link add name port$n up master bond0 type veth peer name switch$n; done
+                ip link set dev switch1 up; check
+                ip link set dev switch2 up; check
+                ip address del 10.0.3.11/24 dev upper; ip address add 10.0.3.11/24 dev eth0; ip link set dev upper master eth0; check
+                mounted 'other:/vms /vms nfs4 rw,clientaddr=10.0.3.14,addr=10.0.3.140 0 0'
+                mounted 'filer:/vms /vms nfs4 ro,addr=10.0.3.14 0 0'
+                mounted 'systemd-1 /vms autofs rw 0 0'
+                mounted 'filer:/vms /vms nfs4 rw,vers=4.2,addr=10.0.3.14 0 0'
+                """).output();
+
+        assertThat(output.lines().filter(line -> !line.startsWith("  to do:")).map(line -> line.strip().replaceAll(" +", " ")))
+                .containsExactly("need_bond ring0 10.0.0.0/24 2;", "need_bond storage 10.0.3.0/24 2;", "need_mount filer 10.0.3.14;",
+                        "failed This machine has no address in 10.0.3.0/24 (the network storage)",
+                        "failed eth0 (the network storage) is not on a bond",
+                        "failed The bond bond0 (the network storage) has a link on 1 of 2 ports; expected 2",
+                        "passed The bond bond0 (the network storage) has 2 ports with a link",
+                        "passed The bond bond0 (the network storage) has 2 ports with a link",
+                        "failed Nothing is mounted from 10.0.3.14 (the disks of VMs on filer)",
+                        "failed /vms is mounted read-only (the disks of VMs on filer)",
+                        "not checkable The NFS mount for the disks of VMs on filer: it is not mounted now, but an automount may provide it",
+                        "passed /vms is mounted from 10.0.3.14 (the disks of VMs on filer)");
+    }
+
     @Test
     void ownFirewallRulesAreNotTakenAsOpen() {
         assertThat(on("node1", "iptables -P INPUT DROP; " + CHECK).output()).contains("not checkable  Port 5405/udp");
