@@ -2,7 +2,9 @@ package org.quorate.spreadsheet;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.MachineTable;
@@ -16,12 +18,21 @@ final class BondColumns {
     private BondColumns() {
     }
 
-    /// Proposes a bond if the table has no second address, and the header names no link.
+    /// Returns the port of a bond that a header of Quorate's own exports names.
+    static Optional<Target> named(String header) {
+        return IntStream.range(1, MachineColumn.MOST).mapToObj(Target::bond)
+                .filter(bond -> TableWords.key(bond.title()).equals(TableWords.key(header))).findFirst();
+    }
+
+    /// Proposes a bond if the header names one, or if the table has no second address and the header names no link.
     static ColumnMapping proposed(ColumnMapping mapping) {
-        if (hasSecondAddress(mapping)) {
-            return mapping;
-        }
         List<Target> targets = new ArrayList<>(mapping.targets());
+        for (int at = 0; at < targets.size(); at++) {
+            targets.set(at, named(mapping.sheet().title(at)).orElse(targets.get(at)));
+        }
+        if (hasSecondAddress(mapping)) {
+            return new ColumnMapping(mapping.sheet(), targets);
+        }
         for (int at : mapping.positions(MachineField.SWITCH)) {
             int index = targets.get(at).index();
             if (index > 0 && !NAMES_LINK.matcher(TableWords.key(mapping.sheet().title(at))).find()) {
@@ -50,10 +61,12 @@ final class BondColumns {
     static ColumnMapping asLinks(ColumnMapping mapping, SheetProblems problems) {
         Sheet sheet = mapping.sheet();
         List<Target> targets = new ArrayList<>(mapping.targets());
-        for (int at : mapping.positions(MachineField.SWITCH)) {
+        for (int at : mapping.positions(MachineField.BOND_SWITCH)) {
             Target target = targets.get(at);
-            if (target.isBond() && ColumnMapping.of(sheet).targets().get(at).isBond()) {
-                targets.set(at, Target.of(target.column().orElseThrow()));
+            Target link = Target.of(new MachineColumn(MachineField.SWITCH, target.index()));
+            boolean isGuess = named(sheet.title(at)).isEmpty() && ColumnMapping.of(sheet).targets().get(at).is(MachineField.BOND_SWITCH);
+            if (isGuess && !targets.contains(link)) {
+                targets.set(at, link);
                 problems.add(Severity.INFO, sheet.header(), at,
                         "%s is read as the switch of link %d, because the cluster has more than one link."
                                 .formatted(sheet.title(at), target.index()));

@@ -85,7 +85,7 @@ final class CellLists {
         boolean isList = switch (field) {
             case OUTLET, PDU_ADDRESS -> clear.size() > 1 || areLettered;
             case FEED -> clear.size() > 1 || areKnown || areLettered;
-            case PDU, SWITCH, BMC_SWITCH -> areKnown || areNumbered
+            case PDU, SWITCH, BOND_SWITCH, BMC_SWITCH -> areKnown || areNumbered
                     || (clear.size() > 1 || areLettered) && parts.stream().skip(1).noneMatch(PORT.asMatchPredicate());
             case NAME, RACK, SITE, ZONE -> areKnown || areNumbered;
             default -> false;
@@ -132,7 +132,7 @@ final class CellLists {
     /// Reports a name that is imported as one, but could be a list.
     void reportAmbiguous(SourcedValue name, MachineField field) {
         boolean isName = switch (field) {
-            case NAME, RACK, SITE, ZONE, SWITCH, BMC_SWITCH, PDU, FEED -> true;
+            case NAME, RACK, SITE, ZONE, SWITCH, BOND_SWITCH, BMC_SWITCH, PDU, FEED -> true;
             default -> false;
         };
         String text = name.text();

@@ -189,7 +189,7 @@ final class CellReader {
             case WATCHDOG, PDU -> isAnswer(text) ? skipped(cell, "The cell names no device.") : Optional.of(text);
             case FEED -> isAnswer(text) && text.length() > 1 || Word.SEVERAL.matches(text)
                     ? skipped(cell, "The cell names no feed. Enter the names, such as A+B.") : Optional.of(text);
-            case SWITCH, BMC_SWITCH -> Optional.of(withoutPort(cell));
+            case SWITCH, BOND_SWITCH, BMC_SWITCH -> Optional.of(withoutPort(cell));
             default -> Optional.of(text);
         };
     }

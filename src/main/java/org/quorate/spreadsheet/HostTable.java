@@ -29,9 +29,16 @@ public final class HostTable {
     }
 
     private static List<List<String>> rows(MachineTable table) {
-        List<MachineColumn> columns = table.fields().stream().filter(column -> column.field() != MachineField.FENCING).toList();
+        List<MachineColumn> columns =
+                Stream.concat(table.fields().stream().filter(column -> column.field() != MachineField.FENCING), bonds(table)).toList();
         return Stream.concat(Stream.of(columns.stream().map(MachineColumn::title).toList()),
                 IntStream.range(0, table.rowCount()).mapToObj(row -> columns.stream().map(column -> table.text(row, column)).toList()))
                 .toList();
+    }
+
+    /// The further switches of bonds come last, and only if a machine has them.
+    private static Stream<MachineColumn> bonds(MachineTable table) {
+        return IntStream.range(1, MachineColumn.MOST).mapToObj(port -> new MachineColumn(MachineField.BOND_SWITCH, port))
+                .filter(column -> IntStream.range(0, table.rowCount()).anyMatch(row -> !table.text(row, column).isEmpty()));
     }
 }

@@ -1,13 +1,11 @@
 package org.quorate.spreadsheet;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineEdit;
@@ -25,7 +23,6 @@ final class ListedMachine {
     private final SourcedValue name;
     private final Optional<ElementId> target;
     private final Map<MachineColumn, SourcedValue> values = new LinkedHashMap<>();
-    private final Set<MachineColumn> bonded = new HashSet<>();
     private RowKinds.Decision decision;
     private boolean hasRoleText;
 
@@ -61,11 +58,6 @@ final class ListedMachine {
         }
     }
 
-    /// The switch of this column forms a bond with that of link 0.
-    void markBonded(MachineColumn column) {
-        bonded.add(column);
-    }
-
     Optional<SourcedValue> remove(MachineColumn column) {
         return Optional.ofNullable(values.remove(column));
     }
@@ -75,15 +67,12 @@ final class ListedMachine {
         for (MachineColumn column : List.copyOf(values.keySet())) {
             SourcedValue value = Objects.requireNonNull(values.get(column));
             boolean isPlace = column.field() == MachineField.RACK || column.field() == MachineField.SITE;
-            if (MachineKind.VM.fields().contains(column.field()) || !isPlace && value.at() > name.at()) {
+            if (MachineKind.VM.accepts(column.field()) || !isPlace && value.at() > name.at()) {
                 continue;
             }
             SourcedValue own = hostHasRow ? host.values.get(column) : host.values.computeIfAbsent(column, _ -> value);
             if (own != null && CellValues.isSameName(own.text(), value.text())) {
                 values.remove(column);
-                if (bonded.remove(column)) {
-                    host.markBonded(column);
-                }
             }
         }
     }
@@ -104,9 +93,8 @@ final class ListedMachine {
     /// Reports the values that a machine of this kind cannot have.
     MachineEdit.Row row() {
         Map<MachineColumn, String> texts = new HashMap<>();
-        List<MachineField> fields = kind().fields();
         values.forEach((column, value) -> {
-            if (fields.contains(column.field())) {
+            if (kind().accepts(column.field())) {
                 texts.put(column, value.text());
             } else {
                 value.refuse(Severity.WARNING, "This column does not apply to a %s.".formatted(kind().noun()));
@@ -115,7 +103,7 @@ final class ListedMachine {
         if (target.isEmpty()) {
             texts.put(NAME, name.text());
         }
-        return new MachineEdit.Row(target, texts, bonded);
+        return new MachineEdit.Row(target, texts);
     }
 
     void report(MachineEdit.Refused refused) {

@@ -21,7 +21,8 @@ record MixedTable(Optional<TableChoices> machines, Optional<TableChoices> switch
             return new MixedTable(Optional.empty(), Optional.of(table));
         }
         Sheet sheet = table.sheet();
-        List<Integer> cables = mapping.positions(MachineField.SWITCH);
+        List<Integer> cables = IntStream.range(0, mapping.targets().size()).filter(at -> mapping.targets().get(at).isSwitch()).boxed()
+                .toList();
         List<Integer> types = IntStream.range(0, mapping.targets().size())
                 .filter(at -> mapping.targets().get(at).is(MachineField.ROLE) || Word.KIND_HEADER.matches(sheet.title(at))).boxed()
                 .toList();
@@ -48,7 +49,7 @@ record MixedTable(Optional<TableChoices> machines, Optional<TableChoices> switch
         if (target.is(MachineField.NAME)) {
             return Target.SWITCH_NAME;
         }
-        return target.is(MachineField.SWITCH) ? Target.UPLINK : target;
+        return target.isSwitch() ? Target.UPLINK : target;
     }
 
     private static TableChoices part(TableChoices table, List<Line> rows, List<Target> targets) {

@@ -187,8 +187,7 @@ final class SheetRows {
         }
         rows.add(new RowMerger.Row(line, values));
         values.forEach((column, value) -> {
-            if (mapping.targets().get(value.at()).isBond()) {
-                machine.markBonded(column);
+            if (column.field() == MachineField.BOND_SWITCH && BondColumns.named(sheet.title(value.at())).isEmpty()) {
                 problems.add(Severity.INFO, sheet.header(), value.at(), ("%s is read as a further switch of a bond, on the network of "
                         + "link 0. For a separate link, add a column Ring%d IP, or map this column to switch-%2$d.")
                         .formatted(sheet.title(value.at()), column.index()));

@@ -45,8 +45,7 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
     ///
     /// @param index among the switches of a machine, from 1
     static Target bond(int index) {
-        return new Target("bond-switch-" + Character.toString('a' + index), "Bond, switch " + Character.toString('A' + index),
-                Optional.of(new MachineColumn(MachineField.SWITCH, index)), Optional.empty());
+        return of(new MachineColumn(MachineField.BOND_SWITCH, index));
     }
 
     /// Every meaning that the user can choose.
@@ -101,8 +100,9 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
         return column.map(MachineColumn::index).orElse(0);
     }
 
-    boolean isBond() {
-        return is(MachineField.SWITCH) && equals(bond(index()));
+    /// Whether it is a switch into which a machine is plugged, also as part of a bond.
+    boolean isSwitch() {
+        return is(MachineField.SWITCH) || is(MachineField.BOND_SWITCH);
     }
 
     boolean isSameColumn(Target other) {

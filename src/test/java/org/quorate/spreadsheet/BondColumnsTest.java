@@ -62,6 +62,20 @@ class BondColumnsTest {
         assertThat(cables(merged(design, "Name;Switch A;Switch B\nk;s1;s3"))).startsWith("ring0:s1 ring0:s3 ring0:s1");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            IP;Switch A;Switch B                              | 192.0.2.1;s1;s2                 | ring0:s1 ring0:s2
+            IP 1;IP 2;Switch A;Switch B;Bond, switch B        | 192.0.2.1;198.51.100.1;s1;s3;s2 | ring0:s1 ring1:s3 ring0:s2
+            """)
+    void anExportedTableHasTheSecondSwitchOfABond(String headers, String cells, String cables) throws Exception {
+        Design design = merged(Design.EMPTY, "Name;Role;%s\nk;Cluster node;%s".formatted(headers, cells));
+        String table = HostTable.csv(design);
+
+        assertThat(cables(merged(Design.EMPTY, table))).isEqualTo(cables);
+        assertThat(merged(design, table)).isEqualTo(design);
+        assertThat(cables(merged(design, table.replace("s2", "s4")))).isEqualTo(cables.replace("s2", "s4"));
+    }
+
     @Test
     void aNetworkWithASingleCableIsNotBonded() throws Exception {
         Design design = merged(Design.EMPTY, BONDED + "\nx;Cluster node;192.0.2.3;s1;");

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// A column of the table of hosts or VMs.
 ///
-/// @param index the corosync link or the power supply, from 0; 0 for other fields
+/// @param index the corosync link, the port of a bond or the power supply, from 0; 0 for other fields
 public record MachineColumn(MachineField field, int index) {
 
     /// Of corosync links, and of power supplies.
@@ -43,6 +43,6 @@ public record MachineColumn(MachineField field, int index) {
     }
 
     private String suffix() {
-        return field.isPerSupply() ? Character.toString('A' + index) : Integer.toString(index);
+        return field.isPerSupply() || field == MachineField.BOND_SWITCH ? Character.toString('A' + index) : Integer.toString(index);
     }
 }

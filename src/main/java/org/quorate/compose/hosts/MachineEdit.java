@@ -3,7 +3,6 @@ package org.quorate.compose.hosts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -21,16 +20,10 @@ public record MachineEdit(Design design, List<Refused> refused, List<Warning> wa
     /// The values for one row.
     ///
     /// @param target the object of an existing row; empty: the row is new, and needs a name
-    /// @param bonded the columns whose switch forms a bond with that of link 0, instead of carrying a link of its own
-    public record Row(Optional<ElementId> target, Map<MachineColumn, String> values, Set<MachineColumn> bonded) {
+    public record Row(Optional<ElementId> target, Map<MachineColumn, String> values) {
 
         public Row {
             values = Map.copyOf(values);
-            bonded = Set.copyOf(bonded);
-        }
-
-        public Row(Optional<ElementId> target, Map<MachineColumn, String> values) {
-            this(target, values, Set.of());
         }
 
         String text(MachineField field) {

@@ -12,6 +12,8 @@ public enum MachineField {
     MEMORY("memory", "Memory, GiB", 104, "GiB"),
     ADDRESS("address-%s", "Address, link %s", 120, "Address"),
     SWITCH("switch-%s", "Switch, link %s", 112, "Name"),
+    /// A further switch on the network of link 0. Only files have such columns.
+    BOND_SWITCH("bond-switch-%s", "Bond, switch %s", 112, "Name"),
     BMC_ADDRESS("bmc-address", "BMC address", 124, "Address"),
     BMC_USER("bmc-user", "BMC user", 88, "User"),
     BMC_SWITCH("bmc-switch", "BMC switch", 100, "Name"),
@@ -51,7 +53,7 @@ public enum MachineField {
     }
 
     public boolean isPerLink() {
-        return this == ADDRESS || this == SWITCH;
+        return this == ADDRESS || this == SWITCH || this == BOND_SWITCH;
     }
 
     public boolean isPerSupply() {

@@ -20,9 +20,15 @@ public enum MachineKind {
     /// The fields in the order of the columns.
     public List<MachineField> fields() {
         return this == HOST
-                ? Stream.of(MachineField.values()).filter(field -> field != MachineField.RUNS_ON && field != MachineField.ZONE).toList()
+                ? Stream.of(MachineField.values()).filter(field -> field != MachineField.RUNS_ON && field != MachineField.ZONE
+                        && field != MachineField.BOND_SWITCH).toList()
                 : List.of(MachineField.NAME, MachineField.ROLE, MachineField.RUNS_ON, MachineField.CPUS,
                         MachineField.MEMORY, MachineField.ADDRESS, MachineField.SWITCH, MachineField.ZONE, MachineField.FENCING);
+    }
+
+    /// Whether a file can give a machine of this kind a value of the field.
+    public boolean accepts(MachineField field) {
+        return field == MachineField.BOND_SWITCH || fields().contains(field);
     }
 
     List<Role> roles() {

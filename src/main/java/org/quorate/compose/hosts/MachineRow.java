@@ -12,6 +12,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
@@ -106,6 +107,11 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
         return machine().stream().flatMap(machine -> machine.ports().stream()).filter(port -> port.network().equals(network)).findFirst();
     }
 
+    private Optional<Port> bondPort(int position) {
+        return port(0).flatMap(first -> machine().stream().flatMap(machine -> Ports.on(machine, first.network()).stream()).skip(position)
+                .findFirst());
+    }
+
     boolean isVmWithoutNode() {
         return kind == MachineKind.VM && !role().hasAddress(0);
     }
@@ -138,6 +144,7 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case MEMORY -> machine().flatMap(Machine::memory).map(MemorySize::new).map(MemorySize::inGibField);
             case ADDRESS -> address(index);
             case SWITCH -> nameOf(port(index).flatMap(Port::through));
+            case BOND_SWITCH -> nameOf(bondPort(index).flatMap(Port::through));
             case BMC_ADDRESS -> bmc().flatMap(ManagementController::address).or(this::deviceAddress);
             case BMC_USER -> bmcDevice().flatMap(device -> inventory.effective(device, DeviceParameters::user));
             case BMC_SWITCH -> nameOf(bmc().flatMap(ManagementController::port).flatMap(Port::through));

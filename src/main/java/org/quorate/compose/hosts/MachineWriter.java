@@ -144,7 +144,7 @@ final class MachineWriter {
 
     private void write(int index, MachineRow row, MachineColumn column) {
         String text = rows.get(index).values().getOrDefault(column, "");
-        if (rows.get(index).bonded().contains(column)) {
+        if (column.field() == MachineField.BOND_SWITCH) {
             CellValues.text(text).ifPresent(name -> network.bondSwitch(row, column.index(), name));
             return;
         }
@@ -196,7 +196,7 @@ final class MachineWriter {
             case OUTLET -> places.outlet(row, index, CellValues.outlet(text));
             case FEED -> places.feed(row, index, CellValues.text(text));
             case PDU_ADDRESS -> places.pduAddress(row, index, CellValues.address(text));
-            case NAME, ROLE, FENCING -> throw new IllegalStateException(column.id() + " is not written by cell");
+            case NAME, ROLE, BOND_SWITCH, FENCING -> throw new IllegalStateException(column.id() + " is not written by cell");
         }
     }
 
