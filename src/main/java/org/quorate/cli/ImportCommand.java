@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.spreadsheet.SheetImport;
 import org.quorate.spreadsheet.Spreadsheet;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -204,11 +206,28 @@ final class ImportCommand implements Callable<Integer> {
             changes.forEach(change -> DiffReport.lines(change).stream().limit(streams.display().isVerbose() ? Long.MAX_VALUE : 1)
                     .forEach(line -> streams.notes().println(Terminal.line(line))));
         }
+        warnOfListedDevices(existing.comments().text());
         for (OperatorSetting setting : OperatorSettings.missingIn(existing.design(), design)) {
             streams.notes().println(Terminal.line("warning: The design now has a setting of operators, and scripts will apply it: %s."
                     .formatted(setting.description())));
         }
         return design;
+    }
+
+    /// The key `fencing` loses a method if the cluster lacks one of its devices.
+    private void warnOfListedDevices(String oldText) throws Refusal, IOException, UnusableFileException {
+        List<String> lost = new ArrayList<>(fencingMethods(oldText));
+        if (!lost.isEmpty()) {
+            lost.removeAll(fencingMethods(files.read(output).comments().text()));
+        }
+        if (!lost.isEmpty()) {
+            streams.notes().println(Terminal.line(("warning: The key fencing no longer generates the devices for %s, because it cannot "
+                    + "omit one. The design now lists them. Edit them when you add or change a host.").formatted(Names.listed(lost))));
+        }
+    }
+
+    private List<String> fencingMethods(String text) throws UnusableFileException {
+        return DesignText.parse(output, text).followingDevices().methods();
     }
 
     /// The end of the input means no.

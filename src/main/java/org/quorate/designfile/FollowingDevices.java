@@ -13,6 +13,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Identifiers;
 
 /// Fence devices and levels that a text has in one line. While a design is edited, they go on following from its hosts: a new node gets
 /// its own, and a renamed one has them by its new name. What somebody has changed at a device itself stays, and so do the devices and
@@ -26,6 +27,11 @@ public final class FollowingDevices {
 
     FollowingDevices(Optional<HostFencing> fencing) {
         this.fencing = fencing;
+    }
+
+    /// Returns the methods of the key `fencing`, as the file spells them.
+    public List<String> methods() {
+        return fencing.stream().flatMap(rule -> rule.by().stream()).map(Identifiers::of).toList();
     }
 
     /// An edit and what follows from it.

@@ -52,10 +52,20 @@ final class TextChange {
             return Optional.of(text);
         }
         int version = version(old);
+        Optional<String> withFewerMethods = areDevicesFollowing ? Optional.empty() : withFewerMethods(old, version);
+        if (withFewerMethods.isPresent()) {
+            return withFewerMethods;
+        }
         return Stream.of(ShortForms.Keep.values())
                 .limit(old.shortForms().isEmpty() ? 1 : ShortForms.Keep.values().length)
                 .flatMap(keep -> rounds(old, version, keep).stream())
                 .findFirst();
+    }
+
+    /// The key `fencing` cannot omit one device. Only the method that has lost a device is written out, if another one remains.
+    private Optional<String> withFewerMethods(DesignText.Parsed old, int version) {
+        return old.shortForms().rule().flatMap(rule -> FewerMethods.in(old, rule, next.topology())).flatMap(TextChange::parsed)
+                .flatMap(fewer -> rounds(fewer, version, ShortForms.Keep.ALIKE));
     }
 
     private Optional<String> rounds(DesignText.Parsed first, int version, ShortForms.Keep keep) {

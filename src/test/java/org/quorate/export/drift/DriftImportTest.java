@@ -109,6 +109,22 @@ class DriftImportTest {
     }
 
     @Test
+    void aDeletedDeviceWritesOutOnlyItsMethodWithAWarning() throws IOException {
+        Path design = Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml");
+        Path cib = file(Answer.to("export", design.toString(), "--format", "cib").out()
+                .replaceFirst("(?s)<primitive [^>]*id=\"fence-node2\".*?</primitive>", "")
+                .replaceFirst("<fencing-level [^>]*fl-node2-1[^>]*>", ""));
+
+        List<String> changed = changedLines(Files.readString(design), cib);
+
+        assertThat(changed).contains("+fencing: {by: [pdus, watchdog], secret: bmc-password}");
+        assertThat(changed).filteredOn(line -> line.contains("primitive:"))
+                .containsExactly("+- primitive: fence-node1", "+- primitive: fence-node3", "+- primitive: fence-backup");
+        assertThat(Answer.to("import", cib.toString(), "-o", Files.copy(design, folder.resolve("again.yaml")).toString()).err())
+                .contains("no longer generates the devices for controller,");
+    }
+
+    @Test
     void thePlatformOfARemoteNodeStaysAsLongAsTheNode() throws IOException {
         String design = Files.readString(LIBRARY).replace("quorate: 4", "quorate: 6")
                 .replace("  resourceDefaults:", "    - {entry: dune, platform: Debian 12}\n  resourceDefaults:");
