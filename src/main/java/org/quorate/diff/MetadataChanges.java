@@ -40,6 +40,8 @@ public final class MetadataChanges {
     public static List<ObjectChange> between(Design before, Design after) {
         Map<ObjectKey, Entry> old = entries(before);
         Map<ObjectKey, Entry> now = entries(after);
+        old.put(Type.PLATFORMS.key(), new Entry(Optional.empty(), NodePlatforms.stated(before.topology(), after.topology())));
+        now.put(Type.PLATFORMS.key(), new Entry(Optional.empty(), NodePlatforms.stated(after.topology(), before.topology())));
         Set<ObjectKey> keys = new LinkedHashSet<>(now.keySet());
         keys.addAll(old.keySet());
         Entry none = new Entry(Optional.empty(), Map.of());
@@ -116,6 +118,7 @@ public final class MetadataChanges {
             case TIMES -> Edit.put("", after.topology().all(Primitive.class).map(each -> each.withTimes(
                     before.topology().named(Primitive.class, each.name()).map(Primitive::times).orElse(TypicalTimes.UNKNOWN))).toList())
                     .apply(after);
+            case PLATFORMS -> NodePlatforms.restored(before.topology(), after);
             case CHECK_SETTINGS -> after.withSettings(with(before.settings(), after.settings().waivers()));
             case GOAL -> after.withGoals(restored(key, goals(before), goals(after)));
             default -> after.withScenarios(restored(key, scenarios(before), scenarios(after)))

@@ -32,6 +32,7 @@ import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.simulate.schedule.StoppedByFailure;
 
 /// What Pacemaker does when everything runs as one design says, and the change script leads to another one: what that
 /// removes is stopped first, then the new configuration is pushed in its [AttributeStages].
@@ -56,26 +57,28 @@ final class ResourceMoves {
     }
 
     List<ResourceMove> all() {
-        Optional<Startup> reported = reported();
+        Optional<LiveClusterState> live = live();
+        Optional<Startup> reported = live.map(LiveClusterState::start).or(this::withPermanentScores);
+        List<String> down = live.map(this::stayingDown).orElse(List.of());
         boolean isReported = reported.isPresent();
         AttributeStages stages = new AttributeStages(before, after);
         Startup initial = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
         Map<String, Places> from = places(initial.state());
         Startup started = withAttributes(initial, stages::withCopies);
         Optional<ClusterState> disabled = ChangeScript.beforeThePush(stages.held(), after.topology())
-                .map(topology -> started.given(SchedulingProblem.of(Facts.of(topology))));
+                .map(topology -> given(started, SchedulingProblem.of(Facts.of(topology)), down));
         Optional<Startup> cleared = disabled.map(state -> settled(state, isReported));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
         SchedulingProblem last = FreshStart.unblocked(after).problem();
         Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
-        ClusterState given = cleared.orElse(started).given(early.orElse(last));
+        ClusterState given = given(cleared.orElse(started), early.orElse(last), down);
         Set<String> changed = restarted(given);
         ClusterState pushed = given.restarting(changed);
         Map<String, String> restarts = restarts(pushed.problem(), Scheduler.assign(pushed.problem(), pushed), changed);
         Startup applied = settled(pushed, isReported);
         Map<String, Places> between = places(applied.state());
         Optional<ClusterState> released = stages.changesAttributes() && stages.isPredictable()
-                ? Optional.of(withAttributes(applied, stages::withoutUnwritten).given(last)) : Optional.empty();
+                ? Optional.of(given(withAttributes(applied, stages::withoutUnwritten), last, down)) : Optional.empty();
         Map<String, Places> to = released.map(state -> places(settled(state, isReported).state())).orElse(between);
         Lazy<Set<String>> migrating =
                 new Lazy<>(() -> LiveMigrations.in(Stream.of(disabled, Optional.of(pushed), released).flatMap(Optional::stream).toList()));
@@ -118,11 +121,26 @@ final class ResourceMoves {
         return changes.isEmpty() ? cluster : new Startup(cluster.state().with(changes), cluster.assignment());
     }
 
-    /// The cluster with the scores and attributes that its agents have really set; empty if the usual ones must be assumed.
-    private Optional<Startup> reported() {
-        if (before.observed().orElse(null) instanceof Status(XmlElement cib, _)) {
-            return Optional.of(LiveClusterState.asReported(before, cib).start());
-        }
+    /// The cluster with the scores and attributes that its agents have really set; empty if there is no status.
+    private Optional<LiveClusterState> live() {
+        return before.observed().orElse(null) instanceof Status(XmlElement cib, _) ? Optional.of(LiveClusterState.asReported(before, cib))
+                : Optional.empty();
+    }
+
+    /// Returns the connections and VMs whose failure keeps a node down. New parameters make Pacemaker try again.
+    private List<String> stayingDown(LiveClusterState live) {
+        return live.stopped().stream().filter(each -> each.node().isPresent()).map(StoppedByFailure::resource)
+                .filter(resource -> !definitions.restarted().contains(resource)).toList();
+    }
+
+    /// A new configuration gets the placement, but not the history of failures.
+    private static ClusterState given(Startup cluster, SchedulingProblem configuration, List<String> down) {
+        ClusterState state = cluster.given(configuration);
+        return down.isEmpty() ? state : state.banning(down);
+    }
+
+    /// Empty if the usual promotion scores must be assumed.
+    private Optional<Startup> withPermanentScores() {
         return permanentScores(after).containsAll(permanentScores(before)) ? Optional.empty()
                 : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.unblocked(before).problem())));
     }

@@ -38,6 +38,15 @@ class OperatorSettingsTest {
     }
 
     @Test
+    void theSummaryDoesNotCountThemAsChanges() throws IOException {
+        Answer answer = Answer.to("diff", CLUSTER, DESIGN);
+
+        assertThat(answer.code()).isOne();
+        assertThat(answer.out()).contains("0 to add, 0 to change, 0 to remove, 4 settings of operators to keep.");
+        assertThat(Answer.to("diff", CLUSTER, changedDesign()).out()).contains("0 to add, 1 to change, 0 to remove");
+    }
+
+    @Test
     void theCommandsInTheHeaderEndThem() throws IOException {
         StringBuilder commands = new StringBuilder("set -e\ncp \"$2\" new.xml\n");
         for (String line : script(CLUSTER, changedDesign()).lines().filter(each -> each.contains("To end it: ")).toList()) {

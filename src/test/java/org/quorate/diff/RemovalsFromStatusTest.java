@@ -31,14 +31,22 @@ class RemovalsFromStatusTest {
     }
 
     private List<String> predicted(String cib, String removed) throws IOException {
-        Answer answer = Answer.to("diff", file("before.xml", cib), file("after.xml", cib.replaceAll(removed, "")), "--format", "json");
+        return predictedChange(cib, cib.replaceAll(removed, ""));
+    }
+
+    private List<String> predictedChange(String before, String after) throws IOException {
+        Answer answer = Answer.to("diff", file("before.xml", before), file("after.xml", after), "--format", "json");
         assertThat(answer.code()).as(answer.err()).isOne();
         return new ObjectMapper().readTree(answer.out()).path("resources").valueStream()
                 .map(move -> move.path("action").asText() + " " + move.path("resource").asText()).toList();
     }
 
     private List<String> confirmed(String cib, String removed) throws IOException {
-        List<String> predicted = predicted(cib, removed);
+        return confirmedChange(cib, cib.replaceAll(removed, ""));
+    }
+
+    private List<String> confirmedChange(String before, String after) throws IOException {
+        List<String> predicted = predictedChange(before, after);
         Outcome plan = RealTool.require("crm_simulate").run(folder, "-R", "-x", "after.xml");
         assertThat(plan.exit()).as(plan.said()).isZero();
         assertThat(predicted).containsExactlyInAnyOrderElementsOf(ACTION.matcher(plan.output()).results()
@@ -55,6 +63,15 @@ class RemovalsFromStatusTest {
         assertThat(confirmed(unknownAgent(), SCORES)).contains("demote pgsqld", "stop pg-ip");
         assertThat(confirmed(unknownAgent(), SCORES.replace('.', '1'))).contains("promote pgsqld", "move pg-ip");
         assertThat(confirmed(unknownAgent(), SCORES.replace('.', '3'))).isEmpty();
+    }
+
+    @Test
+    void aFencedRemoteNodeDoesNotReturnDuringTheChange() throws IOException {
+        String cib = Files.readString(Path.of("src/test/resources/cases/changes/remote-fenced.xml"));
+        String banned = cib.replace("node=\"dune\" score=\"500\" />",
+                "node=\"dune\" score=\"500\" /><rsc_location id=\"away\" rsc=\"shelf\" node=\"elm\" score=\"-INFINITY\"/>");
+
+        assertThat(confirmedChange(cib, banned)).anyMatch(action -> action.endsWith(" catalog-app"));
     }
 
     @Test

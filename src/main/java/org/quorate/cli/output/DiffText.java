@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.ChangePattern;
 import org.quorate.diff.Comparison;
@@ -11,10 +13,13 @@ import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.SimilarConsequences;
+import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
+import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
@@ -57,7 +62,11 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     }
 
     private void verdict() {
-        String counts = "%d to add, %d to change, %d to remove.".formatted(count(Kind.ADDED), count(Kind.CHANGED), count(Kind.REMOVED));
+        List<Kind> kinds = appliedKinds();
+        int kept = comparison.keptSettings().size();
+        String counts = "%d to add, %d to change, %d to remove%s.".formatted(Collections.frequency(kinds, Kind.ADDED),
+                Collections.frequency(kinds, Kind.CHANGED), Collections.frequency(kinds, Kind.REMOVED),
+                kept == 0 ? "" : ", " + Count.of(kept, "setting") + " of operators to keep");
         if (!comparison.hazards().isEmpty()) {
             out.line(Style.BAD, "Risky change: " + counts);
         } else if (addsErrors()) {
@@ -80,8 +89,14 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
     }
 
-    private long count(Kind kind) {
-        return comparison.changes().stream().filter(change -> change.kind() == kind).count();
+    /// Returns what the script does to each listed object. It leaves one alone that differs only in a kept setting.
+    private List<Kind> appliedKinds() {
+        if (comparison.keptSettings().isEmpty()) {
+            return comparison.changes().stream().map(ObjectChange::kind).toList();
+        }
+        Set<ObjectKey> listed = comparison.changes().stream().map(ObjectChange::key).collect(Collectors.toSet());
+        return Differences.between(comparison.before(), OperatorSettings.keep(comparison.keptSettings(), comparison.after())).stream()
+                .filter(change -> listed.contains(change.key())).map(ObjectChange::kind).toList();
     }
 
     /// Goals are counted apart, because `check` reports all goals with one cause as one finding.

@@ -16,7 +16,7 @@ public record ObjectKey(Type type, String name) {
         NODE_HARDWARE("hardware of node"), RESOURCE_HARDWARE("hardware of resource"), REPLICAS("replicas of"),
         QUORUM_DEVICE_HARDWARE("hardware of the quorum device"), LINK_NETWORKS("networks of the corosync links"),
         DESCRIPTION("description"), INTENTIONS("intentions"), TIMES("typical times"), CHECK_SETTINGS("settings of the check"),
-        NOTE("note"), ACCEPTANCE("acceptance of"), SCENARIO("scenario"), GOAL("goal for"),
+        PLATFORMS("platforms of nodes"), NOTE("note"), ACCEPTANCE("acceptance of"), SCENARIO("scenario"), GOAL("goal for"),
         /// The name is the element's id.
         HARDWARE("hardware"),
         /// Any other element of the CIB. The name starts with its tag.

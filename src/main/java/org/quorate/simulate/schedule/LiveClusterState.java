@@ -37,7 +37,7 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
 
     /// The same, but running resources keep the scores and attributes that their agents have reported.
     public static LiveClusterState asReported(Facts facts, XmlElement cib) {
-        return of(facts, cib, Startup::asReported);
+        return of(facts, cib, known -> Startup.asReported(known.banning(StoppedByFailure.forbidden(known))));
     }
 
     private static LiveClusterState of(Facts facts, XmlElement cib, Function<ClusterState, Startup> settling) {
