@@ -40,7 +40,8 @@ public record ColumnGuess(int position, String statement, List<Target> alternati
         if (usual.equals(Optional.of(MachineField.ADDRESS)) && Word.MANAGEMENT.occursIn(title)) {
             return ofManagementAddress(mapping, at);
         }
-        boolean followsFromValues = usual.isPresent() ? target.isUsed() && !target.is(usual.get())
+        // A bond has a note of its own.
+        boolean followsFromValues = usual.isPresent() ? target.isUsed() && !target.is(usual.get()) && !target.is(MachineField.BOND_SWITCH)
                 : target.is(MachineField.ROLE) || target.is(MachineField.RUNS_ON)
                         || target.equals(Target.PARTNER) && Word.PAIR.matches(title);
         return Optional.of(new ColumnGuess(at, "%s is read as \"%s\".".formatted(title, target.title()), List.of(Target.IGNORE)))
