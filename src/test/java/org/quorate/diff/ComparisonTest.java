@@ -155,8 +155,8 @@ class ComparisonTest {
         Design without = two().quorum("two_node", "0").design();
         Design delayed = two().property("priority-fencing-delay", "15s").design();
 
-        assertOrder(without, delayed, "Build and push first, and stop the cluster after that: with two_node", "(build push back)");
-        assertOrder(delayed, without, "Stop the cluster first, and build and push when it runs again: with two_node", "push back)");
+        assertOrder(without, delayed, "Build and push first, and stop the cluster after that: with two_node", "(build push verify back)");
+        assertOrder(delayed, without, "Stop the cluster first, and build and push when it runs again: with two_node", "push verify back)");
         assertOrder(two().design(), two().resource("web").totem("netmtu", "1400").design(), "Stop the cluster first", "(outage build");
         assertOrder(without, two().resource("web").totem("netmtu", "1400").design(), "Build and push first", "push outage");
         assertThat(compared(without, two().design()).hazards()).singleElement().extracting(Hazard::instead).isEqualTo("");
