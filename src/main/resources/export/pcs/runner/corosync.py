@@ -141,13 +141,15 @@ def show_differences(present_file, written_file, add_device_command, *manual_ass
     wanted = dict(written, **manual)
     changes = list(membership_changes(take_addresses(present), take_addresses(wanted)))
     has_device, wants_device = [any(map(is_device_option, options)) for options in (present, wanted)]
+    # Only "pcs quorum device add" exchanges certificates with another qnetd host.
+    if has_device and present.get("quorum device net host") != wanted.get("quorum device net host"):
+        changes.append(Change(LIVE, "pcs quorum device remove", "there"))
+        present, has_device = {key: value for key, value in present.items() if not is_device_option(key)}, False
     if wants_device and not has_device:
         needs_stop = any(is_on(present, key) for key in EXCLUDED_BY_DEVICE)
         changes.append(Change(STOP if needs_stop else LIVE, add_device_command, "not there"))
         removed = EXCLUDED_BY_DEVICE + DROPPED_BY_DEVICE
         present = {key: value for key, value in present.items() if not key.endswith(removed)}
-    if has_device and not wants_device:
-        changes.append(Change(LIVE, "pcs quorum device remove", "there"))
     for key in sorted((set(present) | set(wanted)) - set(DERIVED)):
         follows_device = has_device != wants_device and is_device_option(key) and key not in manual
         if present.get(key) != wanted.get(key) and not follows_device:

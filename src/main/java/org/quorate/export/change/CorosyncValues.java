@@ -6,10 +6,16 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.corosync.CorosyncExporter;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Topology;
 
 /// A corosync.conf as names and values: `totem token`, `quorum device net host`, `node node1 ring0_addr`. What the cluster derives
 /// itself, and what is logged, is left out.
@@ -17,6 +23,9 @@ public final class CorosyncValues {
 
     private static final Pattern IGNORED =
             Pattern.compile("(logging|totem (cluster_uuid|version)$|quorum provider$|node .* name$).*");
+
+    /// These follow from the nodes, or may be unknown to a design without addresses.
+    private static final Set<String> DERIVED = Set.of("quorum two_node", "totem cluster_name");
 
     private CorosyncValues() {
     }
@@ -42,6 +51,16 @@ public final class CorosyncValues {
         found.keySet().removeIf(name -> IGNORED.matcher(name).matches());
         found.remove("quorum two_node", "0");
         return found;
+    }
+
+    /// Returns the values that a design specifies apart from its nodes and what follows from their number. It needs no addresses.
+    public static Map<String, String> withoutNodes(Design design) {
+        Topology topology = design.topology();
+        List<ClusterNode> named = topology.all(ClusterNode.class).map(node -> node.withAddresses(List.of(node.name()))).toList();
+        Design complete = design.withTopology(topology.withElements(topology.elements().with(named)));
+        Map<String, String> values = of(new CorosyncExporter().export(complete, ExportOptions.DEFAULT).text());
+        values.keySet().removeIf(name -> name.startsWith("node ") || DERIVED.contains(name));
+        return values;
     }
 
     private static String label(Section section, List<String> around) {

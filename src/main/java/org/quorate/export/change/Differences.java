@@ -116,11 +116,17 @@ public final class Differences {
                 .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
     }
 
+    private static boolean hasNodes(Design design) {
+        return design.topology().all(ClusterNode.class).findAny().isPresent();
+    }
+
     private static Map<ObjectKey, Thing> corosync(Design design, Design other) {
         String conf = conf(design);
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
-        if (!conf.isEmpty()) {
-            things.put(Type.COROSYNC.key(), new Thing(Type.COROSYNC.key(), Optional.empty(), ValueKey.byKey(CorosyncValues.of(conf))));
+        boolean areDrafts = conf.isEmpty() && hasNodes(design) && hasNodes(other) && conf(other).isEmpty();
+        if (!conf.isEmpty() || areDrafts) {
+            Map<String, String> values = areDrafts ? CorosyncValues.withoutNodes(design) : CorosyncValues.of(conf);
+            things.put(Type.COROSYNC.key(), new Thing(Type.COROSYNC.key(), Optional.empty(), ValueKey.byKey(values)));
         }
         SbdValues.of(design.topology(), other.topology()).map(ValueKey::byKey)
                 .ifPresent(values -> things.put(Type.SBD.key(), new Thing(Type.SBD.key(), Optional.empty(), values)));

@@ -43,25 +43,20 @@ public final class CorosyncChange {
         Facts now = Facts.of(after.topology());
         Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
         Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        DeviceSetup device = new DeviceSetup(setup.flatMap(Setup::device).map(Device::command).orElse(List.of()),
-                setup.map(Setup::byHand).orElse(List.of()));
+        Optional<Setup> ofDevice = setup.or(() -> after.topology().quorumDevice()
+                .flatMap(_ -> PcsPlanner.setupByNames(after.topology(), Adapted.of(after, Optional.empty()).version())));
+        DeviceSetup device = new DeviceSetup(ofDevice.flatMap(Setup::device).map(Device::command).orElse(List.of()),
+                ofDevice.map(Setup::byHand).orElse(List.of()));
         TieBreakerState tieBreaker = TieBreakerState.atStart(old, now);
-        boolean hasDevice = before.topology().quorumDevice().isPresent() || after.topology().quorumDevice().isPresent();
         boolean isConfKnown = !have.isEmpty() && !want.isEmpty();
         commands = isConfKnown ? new CorosyncCommands(have, want, device, tieBreaker)
-                : new CorosyncCommands(members(before, after), members(after, before), device,
-                        hasDevice ? TieBreakerState.WITHOUT_SBD : tieBreaker);
+                : new CorosyncCommands(members(before, after), members(after, before), device, tieBreaker);
         // SBD settings are changed manually, so either delay can be in force.
         start = new ClusterStart(Math.max(old.sbd().startDelay(), now.sbd().startDelay()) / 1000);
     }
 
-    /// Of the setup, the commands need only a new quorum device.
     private static CorosyncChange of(Design before, Design after) {
-        if (before.topology().quorumDevice().isPresent() || after.topology().quorumDevice().isEmpty()) {
-            return new CorosyncChange(before, after, Optional.empty());
-        }
-        Adapted later = Adapted.of(after, Optional.empty());
-        return new CorosyncChange(before, after, PcsPlanner.setup(later.design().topology(), later.version()));
+        return new CorosyncChange(before, after, Optional.empty());
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
@@ -149,13 +144,15 @@ public final class CorosyncChange {
         return functions;
     }
 
-    /// Where a corosync.conf is not known, who comes and goes still is. A node without an address is reached by its name.
+    /// Where a corosync.conf is not known, who comes and goes still is, and so are the values that the designs specify.
+    /// A node without an address is reached by its name.
     private static Map<String, String> members(Design design, Design other) {
         Map<String, String> conf = new TreeMap<>();
         List<ClusterNode> nodes = design.topology().all(ClusterNode.class).toList();
         if (other.topology().all(ClusterNode.class).findAny().isEmpty()) {
             return conf;
         }
+        conf.putAll(CorosyncValues.withoutNodes(design));
         for (ClusterNode node : nodes) {
             boolean stays = other.topology().named(ClusterNode.class, node.name()).isPresent();
             List<String> addresses = stays || node.addresses().isEmpty() ? List.of(node.name()) : node.addresses();
@@ -163,7 +160,8 @@ public final class CorosyncChange {
                 conf.put("node %s ring%d_addr".formatted(node.name(), link), addresses.get(link));
             }
         }
-        if (PcsDefaults.twoNode(nodes.size(), Map.of(), false)) {
+        if (PcsDefaults.twoNode(nodes.size(), design.topology().cluster().corosync().quorum(), design.topology().quorumDevice()
+                .isPresent())) {
             conf.put("quorum two_node", "1");
         }
         return conf;

@@ -28,6 +28,7 @@ final class CorosyncCommands {
     private static final String TWO_NODE = "quorum two_node";
     private static final String VOTES = "quorum device votes";
     private static final String DEVICE = "quorum device ";
+    private static final String QNETD_HOST = DEVICE + "net host";
     private static final String TIE_BREAKER = "quorum " + TieBreakerState.OPTION;
     /// `quorum device add` removes these, and needs a stopped cluster if one is on.
     private static final List<String> EXCLUDED_BY_DEVICE =
@@ -131,6 +132,13 @@ final class CorosyncCommands {
             addDevice();
         } else if (had && !has) {
             removeDevice(staying);
+        } else if (had && !device.command().isEmpty() && !Objects.equals(have.get(QNETD_HOST), want.get(QNETD_HOST))) {
+            // Only `quorum device add` exchanges certificates with another qnetd host.
+            removeDevice(staying);
+            addDevice();
+            this.have.keySet().removeIf(name -> name.startsWith(DEVICE));
+            had = false;
+            addsDevice = true;
         }
         planJoining(staying, has && (had || addsDevice));
         values(had, has);

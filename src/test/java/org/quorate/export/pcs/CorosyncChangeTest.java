@@ -47,6 +47,7 @@ class CorosyncChangeTest {
                 case "watchdog" -> "  sbd: {options: {SBD_WATCHDOG_TIMEOUT: 5}}\n  properties: {stonith-watchdog-timeout: 10s}\n";
                 case "disk" -> "  sbd: {disks: [/dev/disk/by-id/sbd]}\n";
                 case "device" -> "  quorumDevices: [{name: qd, net: {host: 127.0.0.1, algorithm: ffsplit}}]\n";
+                case "other-device" -> "  quorumDevices: [{name: qd, net: {host: 127.0.0.2, algorithm: ffsplit}}]\n";
                 case "tls-device" -> "  quorumDevices: [{name: qd, net: {host: 127.0.0.1, algorithm: ffsplit, tls: required}}]\n";
                 case "tie" -> "  corosync: {quorum: {auto_tie_breaker: 1}}\n";
                 case "no-tie" -> "  corosync: {quorum: {auto_tie_breaker: 0}}\n";
@@ -86,8 +87,28 @@ class CorosyncChangeTest {
                 PcsPlanner.setup(later.topology(), Adapted.of(later, ExportOptions.DEFAULT.target()).version()));
     }
 
+    @Test
+    void anotherQnetdHostGetsItsCertificates() throws UnusableFileException {
+        assertThat(script("2 device", "2 other-device")).containsSubsequence("quorum device remove", "quorum device add", "127.0.0.2")
+                .doesNotContain("quorum device update");
+    }
+
+    @Test
+    void aDraftWithoutAddressesGetsItsQuorumDeviceToo() throws UnusableFileException {
+        String draft = "quorate: 6\ncluster:\n  name: oak\n  nodes: [{node: oak1..oak2}]\n";
+        Design before = DesignText.parse("old.yaml", draft).design();
+        Design after =
+                DesignText.parse("new.yaml", draft + "  quorumDevices: [{name: qd, net: {host: 127.0.0.1, algorithm: ffsplit}}]\n")
+                        .design();
+
+        assertThat(Differences.between(before, after)).hasSize(1);
+        assertThat(Hazards.of(before, after, List.of())).isEmpty();
+        assertThat(ChangeScriptTest.ownPart(before, after)).contains("quorum device add model net").doesNotContain("two_node");
+    }
+
     @ParameterizedTest
-    @CsvSource({"2, 2 device", "2 device, 2", "4 tie, 4 device", "4 last, 4 device", "4 device, 4 tie", "3, 3 active"})
+    @CsvSource({"2, 2 device", "2 device, 2", "4 tie, 4 device", "4 last, 4 device", "4 device, 4 tie", "3, 3 active",
+            "2 device, 2 other-device"})
     void pcsTurnsTheOldFileIntoTheNewOne(String before, String after) throws IOException, UnusableFileException {
         Path file = Files.writeString(folder.resolve("corosync.conf"), conf(design(before)));
 

@@ -84,6 +84,11 @@ public final class PcsPlanner {
         return new SetupWords(topology, version).setup();
     }
 
+    /// The same for a cluster that exists: the addresses of its nodes and its name may be unknown.
+    public static Optional<PcsPlan.Setup> setupByNames(Topology topology, PcsVersion version) {
+        return new SetupWords(topology, version).setupForRole();
+    }
+
     private List<Part> parts() {
         PropertySteps properties = new PropertySteps(topology.cluster(), cib, facts.version());
         List<Part> parts = new ArrayList<>();
