@@ -42,7 +42,7 @@ public final class ShellScript {
     private int blockDepth;
 
     private ShellScript(String text, LineLedger ledger) {
-        lines = text.lines().toList();
+        lines = SelectionGuards.without(text.lines().toList());
         usedVariables = VARIABLE_USE.matcher(text).results().map(use -> use.group(1)).collect(Collectors.toSet());
         this.ledger = ledger;
     }

@@ -18,6 +18,8 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.Needs;
 import org.quorate.export.formats.Exporters;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -44,6 +46,16 @@ class FragmentsTest {
         assertThat(export(format, design, ExportOptions.DEFAULT.withSelect(ids(design, "wiki-on-g2"))))
                 .contains("Make sure that the cluster has wiki and g2.").doesNotContain("authkey");
         assertThat(export(format, design, ExportOptions.DEFAULT)).doesNotContain("Before you apply this");
+    }
+
+    @Test
+    void selectedCommandsCanBeImportedAgain() throws Exception {
+        Design design = read("changes/guest.yaml");
+        String commands = export("pcs", design, withNeeds(design, "wiki"));
+
+        Design imported = Importer.read(List.of(new NamedText("wiki.sh", commands)), false).design();
+
+        assertThat(imported.topology().all(ClusterElement.class).map(ClusterElement::name)).contains("vm-g2", "wiki", "wiki-on-g2");
     }
 
     @ParameterizedTest

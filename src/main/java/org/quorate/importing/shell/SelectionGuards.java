@@ -1,0 +1,30 @@
+package org.quorate.importing.shell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Reads the pcs commands that Quorate exports for a selection. They skip objects that exist, and an import treats each object as new.
+final class SelectionGuards {
+
+    private static final String DEFINITION = "is_new() { if has ";
+    private static final Pattern GUARD = Pattern.compile(
+            "[()]|set -e; trap .*|(has|is_new)\\(\\) \\{.*|if is_new .*; then|fi|\\S+ cibadmin --delete --xpath '//rsc_defaults/.*");
+
+    private SelectionGuards() {
+    }
+
+    /// Returns the lines with a comment in the place of each guard, and of each command for an object that exists.
+    static List<String> without(List<String> lines) {
+        if (lines.stream().noneMatch(line -> line.startsWith(DEFINITION))) {
+            return lines;
+        }
+        List<String> result = new ArrayList<>();
+        boolean isForExisting = false;
+        for (String line : lines) {
+            isForExisting = line.equals("else") || (isForExisting && !line.equals("fi"));
+            result.add(isForExisting || GUARD.matcher(line).matches() ? "#" : line);
+        }
+        return result;
+    }
+}
