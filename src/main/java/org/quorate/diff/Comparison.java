@@ -17,6 +17,7 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.InitialDefaults;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.SbdValues;
@@ -85,7 +86,7 @@ public final class Comparison {
         this.status = startingStatus(checker.described(before), status);
         Design withState = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
-        deployed = OperatorSettings.keep(kept, withState);
+        deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept, withState));
         changes = Differences.between(before, withState);
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);

@@ -2,6 +2,7 @@ package org.quorate.export;
 
 import java.util.List;
 import org.quorate.model.Cluster;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Distribution;
 import org.quorate.model.Nv;
@@ -43,6 +44,14 @@ public final class InitialDefaults {
         }
         List<NvSet> ofOther = addedTo(other, ExportOptions.DEFAULT).topology().cluster().resourceDefaults();
         return assumed.stream().allMatch(pair -> NvSet.names(ofOther, pair.name())) ? addedTo(design, ExportOptions.DEFAULT) : design;
+    }
+
+    /// Returns a later design as a change leaves it. If the cluster's CIB has lost the defaults, predictions must not assume them.
+    public static Design afterChangeOf(Design cluster, Design design) {
+        boolean areLost = !of(design, ExportOptions.DEFAULT).isEmpty() && sharedWith(cluster, design).equals(design);
+        // Defaults are assumed only without the schema that a real CIB names.
+        Cluster found = Components.with(design.topology().cluster(), "validateWith", cluster.topology().cluster().validateWith());
+        return areLost ? design.withTopology(design.topology().withCluster(found)) : design;
     }
 
     /// Whether a new CIB of the design's distribution has the set [#SET_ID], and the defaults of the export must take its place.

@@ -180,6 +180,17 @@ class NewClusterCibTest {
         }
     }
 
+    @Test
+    void aChangeIsPredictedWithoutADefaultThatTheClusterLacks() throws IOException {
+        deploy(Kind.EMBEDDED, design("debian.yaml", "Debian 12", NO_DEFAULTS, APP), "Debian 12");
+        RealTool.require("crm_simulate").run(folder, "-x", "live.xml", "-q", "1", "-u", "oak1", "-u", "oak2", "-u", "oak3", "-S", "-O",
+                "live.xml");
+        Path changed = Path.of(design("changed.yaml", RHEL, NO_DEFAULTS, APP));
+        Files.writeString(changed, Files.readString(changed) + "  constraints: [{location: near, resource: app, node: oak2, score: 1}]\n");
+
+        assertThat(Answer.to("diff", live(), changed.toString(), "--format", "pcs").out()).contains("Pacemaker moves app");
+    }
+
     private void deploy(Kind kind, String design, String platform) throws IOException {
         Files.writeString(Path.of(live()), newCib(release(platform)));
         switch (kind) {
