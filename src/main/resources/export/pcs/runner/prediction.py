@@ -118,6 +118,8 @@ class Forecast:
             self.push(stages.new_root if stages.early is None else stages.early)
             self.follow_attributes()
         else:
+            if self.status is not stages.old_root.find("status"):
+                self.result = self.with_status(stages.new_root)
             self.actions += transition(self.with_status(stages.new_root))
 
     def with_status(self, root):
@@ -158,8 +160,6 @@ def show_effects(old_file, new_file, scratch_file):
     pending = [line.split() for line in transition(ET.parse(old_file).getroot())]
     absent_nodes = offline_nodes(stages.new_root) | switched_nodes(stages.new_root)
     immediate = forecast.actions + forecast.last_actions
-    if removal.removed_resources(old_file, new_file):
-        immediate += transition(forecast.result)
     if forecast.result is not stages.new_root:
         ET.ElementTree(forecast.result).write(scratch_file)
         new_file = scratch_file

@@ -194,6 +194,20 @@ class RemoteNodeLifeTest {
     }
 
     @Test
+    void thePlanMovesNothingFromARemovedNodeOrToOneInStandby() throws IOException {
+        Designs before = withRemote("far", "10.0.0.31").location("web", "far", "500").location("web", "node2", "100");
+        Outcome removed = changing(before, cluster().location("web", "node2", "100"))
+                .run("started; settle; live node standby node2; settle; bash change.bash build");
+        Outcome renamed = changing(before, withRemote("near", "10.0.0.31").location("web", "near", "500").location("web", "node2", "100"))
+                .run("""
+                        started; cibadmin --create -o nodes --xml-text '<node id="far" uname="far" type="remote"/>'
+                        live node standby far; settle; bash change.bash build""");
+
+        assertThat(removed.output()).as(removed.said()).containsPattern("Move +web +\\( *node1 -> node2 *\\) +later");
+        assertThat(renamed.output()).as(renamed.said()).containsPattern("Start +near").doesNotContainPattern("-> +near *\\)\n");
+    }
+
+    @Test
     void aGuestNodeCanBecomeARemoteNode() throws IOException {
         Designs after = withVm().resource("inner", "ocf:pacemaker:remote").param("inner", "server", "10.0.0.51");
 
