@@ -92,8 +92,7 @@ record CrmshSteps(Topology topology, MachineGroup machines, DeploymentFiles file
 
     private DeploymentStep createCertificates(String qnetdHost) {
         Stream<String> nodes = topology.all(ClusterNode.class).map(ClusterNode::name);
-        String arguments = Stream.concat(Stream.of(topology.cluster().name(), qnetdHost), nodes)
-                .map(ShellQuoting::word).collect(Collectors.joining(" "));
+        String arguments = ShellQuoting.words(Stream.concat(Stream.of(topology.cluster().name(), qnetdHost), nodes).toList());
         return new DeploymentStep("Create the certificates of the quorum device", machines.onFirstClusterNode(),
                 List.of("This also needs ssh access as root to " + qnetdHost + "."),
                 List.of("corosync-qdevice-net-certutil -Q -n " + arguments));

@@ -256,6 +256,7 @@ public final class ChangeScript {
     /// What prevents harm comes before the first command.
     private void head(List<String> functions) {
         text.title(options.interruptions(), after.info(), "Changes the " + whole.cluster() + " with pcs " + version.number() + ".");
+        new CorosyncText(corosync, text, spelling).writeNotices();
         manualSteps.write(text, ManualStep.Moment.BEFORE);
         text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
@@ -286,7 +287,6 @@ public final class ChangeScript {
             text.line("#   %-9s %s".formatted(name, CorosyncText.PURPOSES.getOrDefault(name, FUNCTIONS.get(name))));
         }
         text.line("#   %-9s %s".formatted(VERIFY, FUNCTIONS.get(VERIFY)));
-        new CorosyncText(corosync, text, spelling).writeNotices();
     }
 
     private void variables(List<String> functions) {

@@ -27,7 +27,7 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     static final String WHY_FORCED = "pcs needs --force, because it cannot read the CIB of a stopped cluster.";
     private static final String QNETD_PORT = "5403";
 
-    /// For the header, below the list of functions.
+    /// For the header, before the list of functions.
     void writeNotices() {
         if (change.joinsStopped()) {
             text.paragraph(List.of("join stops the cluster on all nodes, because watchdog-only SBD needs auto_tie_breaker for an even "

@@ -2,7 +2,6 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -41,7 +40,7 @@ record RunnerCall(ScriptText text, Optional<String> file) {
     }
 
     void array(String name, Stream<String> values) {
-        text.line(name + "=(" + values.map(ShellQuoting::word).collect(Collectors.joining(" ")) + ")");
+        text.line(name + "=(" + ShellQuoting.words(values.toList()) + ")");
     }
 
     /// @param lines further lines for the runner's table of agents that write node attributes
