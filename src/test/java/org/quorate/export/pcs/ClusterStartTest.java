@@ -8,7 +8,7 @@ import org.quorate.Designs;
 class ClusterStartTest {
 
     private static Designs delayed(int nodes) {
-        Designs designs = Designs.cluster().nodes(nodes).sbd().sbdOption("SBD_DELAY_START", "92");
+        Designs designs = Designs.cluster().nodes(nodes).sbd("/dev/sdb").sbdOption("SBD_DELAY_START", "92");
         for (int number = 1; number <= nodes; number++) {
             designs.addresses("node" + number, "192.0.2." + number);
         }
@@ -27,7 +27,7 @@ class ClusterStartTest {
 
     @Test
     void aRestartEndsOnlyTheMaintenanceModeThatItBegan() {
-        String ending = "pcs property set maintenance-mode=\n";
+        String ending = "else pcs property set maintenance-mode=; fi";
         Designs inMaintenance = delayed(3).property("maintenance-mode", "true");
         Designs changed = delayed(3).property("maintenance-mode", "true").quorum("wait_for_all", "1");
 
