@@ -2,8 +2,10 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.compose.Verdict;
@@ -16,8 +18,10 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Primitive;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Renaming;
 import org.quorate.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -68,6 +72,11 @@ final class RenameCommand implements Callable<Integer> {
 
     private Edit edit(Design design) throws Refusal {
         List<Element> meant = design.topology().elements().stream().filter(each -> word(each).equals(old)).toList();
+        Optional<Primitive> vm = design.topology().all(Primitive.class).filter(each -> each.guestNode().equals(Optional.of(old)))
+                .findFirst();
+        if (meant.isEmpty() && !isId && vm.isPresent()) {
+            return ofGuestNode(design, vm.get());
+        }
         if (meant.isEmpty()) {
             throw new Refusal("No object in %s has the %s %s.%s".formatted(input, isId ? "id" : "name", old,
                     Similar.hint(old, design.topology().elements().stream().map(this::word).toList())));
@@ -82,9 +91,25 @@ final class RenameCommand implements Callable<Integer> {
         return edit;
     }
 
-    private Edit edit(Design design, Element element) throws Refusal {
-        if ((element instanceof ClusterElement || element instanceof Machine) && !ElementId.isValid(name)) {
+    /// A guest node is no object of its own, and its VM can have another name.
+    private Edit ofGuestNode(Design design, Primitive vm) throws Refusal {
+        requireClusterName();
+        Facts facts = Facts.of(design.topology());
+        if (facts.nodes().find(name).isPresent() || facts.resources().exists(name)) {
+            throw new Refusal("A node or resource is already named %s. Choose another name.".formatted(name));
+        }
+        return Renaming.guestNode(vm.id(), name);
+    }
+
+    private void requireClusterName() throws Refusal {
+        if (!ElementId.isValid(name)) {
             throw new Refusal("\"%s\" is not a valid name in a cluster. Use letters, digits, '.', '_' and '-'.".formatted(name));
+        }
+    }
+
+    private Edit edit(Design design, Element element) throws Refusal {
+        if (element instanceof ClusterElement || element instanceof Machine) {
+            requireClusterName();
         }
         return switch (Naming.deployed(design, element.id(), name)) {
             case Verdict.Offers offers -> offers.best().edit();

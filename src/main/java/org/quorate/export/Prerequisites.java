@@ -23,6 +23,7 @@ import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resource;
 import org.quorate.model.Tag;
 import org.quorate.model.Topology;
 import org.quorate.text.Names;
@@ -54,6 +55,9 @@ public final class Prerequisites {
         needs.agents().ifPresent(steps::add);
         if (text.contains(PLACEHOLDER + "(")) {
             steps.add("Replace each " + PLACEHOLDER + " placeholder below with its password, and escape the special characters in it.");
+        }
+        if (needs.written.stream().anyMatch(element -> element instanceof Resource || element instanceof Constraint)) {
+            steps.add("Find out which running services this restarts or moves, also ones that it does not name: quorate diff CIB DESIGN");
         }
         List<String> lines = new ArrayList<>(steps.isEmpty() ? List.of() : List.of("Before you apply this:"));
         steps.forEach(step -> lines.add("  - " + step.replaceAll("[\\p{C}\\v]", "?")));

@@ -61,6 +61,7 @@ push_change() {
     remember_stops
     push
     rm "$START_DIR/built"
+    remember_function push
     verify_cluster
     say "After the remaining steps, run: bash ${SELF@Q} verify (exits with 1 if a service is down)"
     show_way_back
@@ -116,6 +117,7 @@ run_function() {
         *)
             remember_status
             "$1"
+            remember_function "$1"
             ;;
     esac
 }

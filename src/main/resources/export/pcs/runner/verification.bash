@@ -1,5 +1,6 @@
-## What a run has done to services and nodes. A change script keeps two files for verify in the caller's folder:
-## RECORD.xml is the status before its first change, and RECORD.stops names the resources that the plan stops.
+## What a run has done to services and nodes. A change script keeps files for verify in the caller's folder:
+## RECORD.xml is the status before its first change, RECORD.stops names the resources that the plan stops, and
+## RECORD.done names the functions whose changes are complete.
 
 # Prints the nodes that were fenced during a run that stops early.
 report_fencing() {
@@ -27,6 +28,10 @@ remember_status() {
     fi
 }
 
+remember_function() {
+    echo "$1" >>"$RECORD.done"
+}
+
 remember_stops() {
     must helper announced-stops effects
     cp output stops
@@ -35,13 +40,14 @@ remember_stops() {
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 verify_change() {
+    local name
     CHANGED='The change is not verified. verify itself changes nothing.'
-    if [[ -e $RECORD.stops ]]; then
-        cp "$RECORD.stops" stops
-    elif has_function push; then
-        stop "This script's push has not run in this folder. Run verify where push ran, or read 'pcs status'."
-    fi
+    if [[ -e $RECORD.stops ]]; then cp "$RECORD.stops" stops; fi
     if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
     wait_for_complete_configuration
     report_status "$RECORD.xml"
+    for name in "${FUNCTIONS[@]}"; do
+        if contains "$name" build verify back || grep -qsxF "$name" "$RECORD.done"; then continue; fi
+        stop "This script's $name has not finished in this folder. Run it, or run verify where it ran."
+    done
 }

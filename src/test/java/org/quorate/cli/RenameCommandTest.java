@@ -43,6 +43,16 @@ class RenameCommandTest {
     }
 
     @Test
+    void aGuestNodeIsRenamedAlthoughNoObjectHasItsName() throws IOException {
+        String guest = "{primitive: box, agent: \"ocf:heartbeat:VirtualDomain\", meta: {remote-node: elm, remote-addr: 10.0.0.5}}, ";
+        Files.writeString(file, TEXT.replace("resources: [", "resources: [" + guest).replace("node: node7", "node: elm"));
+
+        assertThat(CommandsTest.run("rename", file.toString(), "elm", "box").code()).isEqualTo(2);
+        assertThat(CommandsTest.run("rename", file.toString(), "elm", "oak").code()).isZero();
+        assertThat(file).content().contains("remote-node: oak", ", node: oak").doesNotContain("elm");
+    }
+
+    @Test
     void aQuorumDevicesNewNameIsOnlyAssumedToBeItsHosts() throws IOException {
         Files.writeString(file, TEXT + "  quorumDevices: [{name: qnetd1, net: {host: qnetd1}}]\n");
         assertThat(CommandsTest.run("rename", file.toString(), "qnetd1", "judge").err())

@@ -176,7 +176,11 @@ public final class ChangeScript {
     public static Optional<Topology> beforeThePush(Topology before, Topology after) {
         RemoteNodeSteps remotes = new RemoteNodeSteps(before, after);
         List<String> disabled = remotes.disabledResources();
-        List<String> released = remotes.releasedVms();
+        List<String> released = new ArrayList<>(remotes.releasedVms());
+        // If the runner stops anything first, removed guest nodes go with it, so that no service moves there.
+        if (!released.isEmpty() || before.all(Resource.class).anyMatch(resource -> isLeaving(resource, after))) {
+            released.addAll(remotes.retiredVms());
+        }
         List<Resource> changed = new ArrayList<>();
         for (Resource resource : before.all(Resource.class).toList()) {
             if (isLeaving(resource, after) || disabled.contains(resource.name())) {
@@ -281,6 +285,9 @@ public final class ChangeScript {
             return;
         }
         String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
+        boolean needsPcsd = functions.stream().anyMatch(CorosyncText.PURPOSES::containsKey);
+        text.paragraph(needsPcsd ? List.of("pcs must be logged in to pcsd on all cluster nodes. To check that, run:  pcs pcsd status")
+                : List.of());
         text.paragraph(List.of("Run as root on a cluster node, in this order:"));
         text.lines("#\n#   " + variables + "bash THIS-FILE FUNCTION\n#");
         for (String name : functions) {

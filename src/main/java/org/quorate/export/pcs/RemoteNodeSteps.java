@@ -98,6 +98,11 @@ final class RemoteNodeSteps {
                 .map(each -> each.old().resource()).toList();
     }
 
+    /// The VMs of the guest nodes that the change removes.
+    List<String> retiredVms() {
+        return retired.stream().filter(Daemon::isGuest).map(Daemon::resource).toList();
+    }
+
     private ManualStep start(Daemon daemon) {
         String port = daemon.port().equals(Remote.DEFAULT_PORT) ? "" : "set PCMK_remote_port=" + daemon.port() + ", ";
         boolean canAnswer = daemon.isEnabled() && (!daemon.isGuest() || letsRun(before, daemon.resource()));

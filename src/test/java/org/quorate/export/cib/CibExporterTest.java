@@ -106,6 +106,7 @@ class CibExporterTest {
         assertThat(export(design(primitive("web")), ExportOptions.DEFAULT.withSection("resources")).text()).isEqualTo("""
                 <!-- Before you apply this: -->
                 <!--   - Install ocf:pacemaker:Dummy on each node that can run such a resource. -->
+                <!--   - Find out which running services this restarts or moves, also ones that it does not name: quorate diff CIB DESIGN -->
                 <resources>
                   <primitive id="web" class="ocf" type="Dummy" provider="pacemaker"/>
                 </resources>
@@ -136,6 +137,7 @@ class CibExporterTest {
         assertThat(result.text()).isEqualTo("""
                 <!-- Before you apply this: -->
                 <!--   - Install ocf:pacemaker:Dummy on each node that can run such a resource. -->
+                <!--   - Find out which running services this restarts or moves, also ones that it does not name: quorate diff CIB DESIGN -->
                 <configuration>
                   <resources>
                     <group id="g">

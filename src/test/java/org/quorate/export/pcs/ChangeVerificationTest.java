@@ -34,8 +34,6 @@ class ChangeVerificationTest {
     @Test
     void verifyFailsOnlyForAServiceWhoseStopWasNotAnnounced() throws IOException {
         ClusterOnAFile cluster = changing(cluster().location("mail", "node1", "-INFINITY").location("mail", "node2", "-INFINITY"));
-        assertThat(cluster.run("bash change.bash verify").error()).contains("push has not run");
-
         Outcome pushed = cluster.run(PUSH);
         Outcome asPlanned = cluster.run("bash change.bash verify");
         Outcome failed = cluster.run("""
@@ -47,6 +45,14 @@ class ChangeVerificationTest {
         assertThat(asPlanned.output()).contains("= resource mail is not running, as the plan announced");
         assertThat(failed.exit()).as(failed.said()).isEqualTo(1);
         assertThat(failed.error()).contains("! resource web is not running").doesNotContain("! resource mail");
+    }
+
+    @Test
+    void verifyFailsUntilEachFunctionHasFinished() throws IOException {
+        Outcome outcome = changing(cluster().property("batch-limit", "5")).run("started; bash change.bash build; bash change.bash verify");
+
+        assertThat(outcome.exit()).isEqualTo(1);
+        assertThat(outcome.error()).contains("push has not finished");
     }
 
     @Test

@@ -40,7 +40,8 @@ class FragmentsTest {
         Design design = read("changes/guest.yaml");
 
         assertThat(export(format, design, withNeeds(design, "wiki"))).contains("On g2: copy /etc/pacemaker/authkey", "pacemaker_remote",
-                "port 3121", "Install ocf:heartbeat:VirtualDomain and ocf:heartbeat:Dummy").doesNotContain("On r2", "Make sure", "SECRET");
+                "restarts or moves", "port 3121", "Install ocf:heartbeat:VirtualDomain and ocf:heartbeat:Dummy").doesNotContain("On r2",
+                        "Make sure", "SECRET");
         assertThat(export(format, design, withNeeds(design, "r2"))).contains("On r2: copy /etc/pacemaker/authkey", "can fence the node",
                 "Replace each QUORATE-SECRET placeholder");
         assertThat(export(format, design, ExportOptions.DEFAULT.withSelect(ids(design, "wiki-on-g2"))))

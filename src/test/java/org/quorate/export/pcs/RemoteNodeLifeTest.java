@@ -208,6 +208,16 @@ class RemoteNodeLifeTest {
     }
 
     @Test
+    void noServiceMovesToAGuestNodeThatIsRemovedToo() throws IOException {
+        Designs before = withGuest("inner", "10.0.0.51").resource("far", "ocf:pacemaker:remote").param("far", "server", "10.0.0.31")
+                .location("web", "far", "500").location("web", "inner", "100");
+
+        Outcome outcome = changing(before, withVm()).run("started; settle; settle; bash change.bash build");
+
+        assertThat(outcome.output()).as(outcome.said()).containsPattern("Move +web +\\( *far -> node").doesNotContain("-> inner");
+    }
+
+    @Test
     void aGuestNodeCanBecomeARemoteNode() throws IOException {
         Designs after = withVm().resource("inner", "ocf:pacemaker:remote").param("inner", "server", "10.0.0.51");
 
