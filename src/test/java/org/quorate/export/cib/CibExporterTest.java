@@ -150,7 +150,7 @@ class CibExporterTest {
                 <!-- cibadmin -M -x THIS-FILE -->
                 """);
         assertThat(result.leftOut()).containsExactly(LeftOut.of(host.id(), "The host h: a CIB does not describe hardware."));
-        assertThat(result.origins()).extracting(ExportResult.Origin::firstLine).containsExactly(5, 6);
+        assertThat(result.origins()).extracting(ExportResult.Origin::firstLine).containsExactly(6, 7);
     }
 
     @Test
