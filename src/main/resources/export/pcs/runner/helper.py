@@ -62,6 +62,7 @@ COMMANDS = {
     "corosync": corosync.show_differences,
     "inactive": status.require_inactive,
     "managed": status.require_managed,
+    "unmanaged": status.show_unmanaged,
     "stopped": status.show_stopped,
     "fenced": status.show_fencing,
     "running": status.require_running,

@@ -5,7 +5,7 @@ readonly NO_CHANGE=0 ONLY_ADDS=3 CHANGES=4 REMOVES=5
 
 # Writes what Pacemaker would do to the file "effects".
 predict_effects() {
-    must helper predict before.xml new.xml leaving.xml
+    capture helper predict before.xml new.xml leaving.xml || stop "$(cat output && helper unmanaged state-before.xml)"
     mv output effects
 }
 

@@ -6,6 +6,7 @@ import cib
 import constraints
 import history
 import joining
+import renames
 import runtime
 from masking import is_secret, is_secret_of_alert, printable
 from objects import id_of, object_name, objects_in
@@ -65,6 +66,7 @@ class Plan:
         old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
         history.match_names(old, new)
         self.old, self.new = objects_in(old), objects_in(new)
+        self.renamed = renames.resources(new)
         self.is_first_build = all(element.tag == "template" for element in old.findall("resources/*"))
         # A remote or guest node has an entry only while it has attributes.
         for name in set(joining.nodes_in(old)) & set(joining.nodes_in(new)):
@@ -141,7 +143,7 @@ class Plan:
             print(f"      {change.sign if sign == '~' else ' '} {change.label}: {change.text}")
         if sign == "~" and is_monitored(self.old, name) and not is_monitored(self.new, name):
             print("      ! it is no longer monitored: Pacemaker will not detect its failure")
-        if sign == "-" and self.old[name].get("meta target-role") == "Stopped":
+        if sign == "-" and self.old[name].get("meta target-role") == "Stopped" and id_of(name) not in self.renamed:
             print("      ! it is disabled, and a resource that replaces it will start")
         if any(change.is_hidden and change.sign == "~" for change in changes):
             risk = ": with a wrong one, fencing fails" if self.kind_of(name) == FENCE_DEVICE else ""

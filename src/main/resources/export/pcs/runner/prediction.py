@@ -28,6 +28,12 @@ def avoid_resting_nodes(root):
             ET.SubElement(constraints, "rsc_location", ban, score="-INFINITY")
 
 
+def refuse_blocked(actions):
+    blocked = ["  > " + line for line in actions if "(blocked)" in line]
+    if blocked:
+        sys.exit("\n".join(["Pacemaker could not finish this change, because these actions are blocked:", *blocked]))
+
+
 def transition(root, *options):
     """Returns the lines of the transition summary."""
     root = copy.deepcopy(root)
@@ -40,13 +46,8 @@ def transition(root, *options):
     result = subprocess.run(command, input=ET.tostring(root), stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     summary = result.stdout.decode("utf-8", "replace").partition("Transition Summary:")[2].partition("\n\n")[0]
     actions = re.findall(r"(?m)^ +\* (.*?)(?: *due to node availability)?$", summary)
-    blocked = ["  > " + line for line in actions if "(blocked)" in line]
-    if result.returncode and blocked:
-        advice = "Manage the resources that they wait for, or end their maintenance."
-        sys.exit(
-            "\n".join(["Pacemaker could not finish this change, because these actions are blocked:", *blocked, advice])
-        )
     if result.returncode:
+        refuse_blocked(actions)
         sys.exit(result.stderr.decode("utf-8", "replace")[-400:] + "crm_simulate cannot predict Pacemaker's actions.")
     return actions
 
@@ -110,10 +111,13 @@ class Forecast:
         # last_actions follow once the writers have changed their attributes.
         self.actions, self.last_actions, self.nodes, self.doubt = [], [], {}, ""
         self.result = stages.new_root
-        if removal.removed_resources(old_file, new_file):
+        removed = removal.removed_resources(old_file, new_file)
+        if removed:
             ET.ElementTree(stages.old_root if stages.held is None else stages.held).write(scratch_file)
             removal.write_with_removed_disabled(scratch_file, new_file, scratch_file)
             self.push(ET.parse(scratch_file).getroot())
+            stops = [line for line in self.actions if line.startswith("Stop")]
+            refuse_blocked([line for line in stops if line.split()[1].split(":")[0] in removed])
         if stages.awaited or stages.fading() & stages.read:
             self.push(stages.new_root if stages.early is None else stages.early)
             self.follow_attributes()

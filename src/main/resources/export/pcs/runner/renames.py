@@ -40,7 +40,7 @@ def successors(old, new):
 
 def resources(new):
     """Returns the new name of each resource that this configuration has renamed."""
-    ids = cib.ids_in(new.find("resources"))
+    ids = {each.get("id") for each in new.findall("resources//*")}
     return {old: name for old, name in told("resource").items() if old not in ids and name in ids}
 
 

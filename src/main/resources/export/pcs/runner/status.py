@@ -36,6 +36,16 @@ def require_managed(state_file, names):
     return " ".join(sorted(active_resources(state_file, True) & leaving | on_these_nodes)) or None
 
 
+def show_unmanaged(state_file):
+    """Names what other actions may wait for."""
+    if os.path.exists(state_file):
+        resources = ET.parse(state_file).findall("resources//resource[@active='true'][@managed='false']")
+        names = sorted({resource.get("id").split(":")[0] for resource in resources})
+        if names:
+            print(f"Pacemaker cannot stop these, because they are unmanaged: {' '.join(names)}.")
+            print("Manage them again, or end their maintenance.")
+
+
 def announced_stops():
     """Returns the resources that the plan of a change script stops."""
     if not os.path.exists("stops"):

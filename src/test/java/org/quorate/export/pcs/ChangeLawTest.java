@@ -37,7 +37,7 @@ class ChangeLawTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {1, 2, 39})
     void aChangeKeepsSettingsAndAnnouncesItsInterruptions(long seed) throws IOException, UnusableFileException {
         RandomChange change = new RandomChange(seed);
         Files.writeString(folder.resolve("old.yaml"), change.oldDesign);
@@ -94,6 +94,7 @@ class ChangeLawTest {
         Outcome built = cluster.run("bash change.bash build");
         if (built.exit() != 0) {
             boolean isTrue = (built.error().contains("because they are unmanaged") && change.mayRemoveUnmanaged())
+                    || (built.error().contains("(blocked)") && change.unmanagedServices().anyMatch(built.error()::contains))
                     || (built.error().contains("begins disabled") && change.renamesDisabledConnection());
             assertThat(isTrue).as("%s\n%s", label, built.said()).isTrue();
             assertThat(cluster.cib()).isEqualTo(running);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.export.pcs.EditableCluster.Kind;
 import org.quorate.export.pcs.EditableCluster.Part;
 
@@ -131,6 +132,12 @@ final class RandomChange {
             }
         }
         return false;
+    }
+
+    /// The old names of the services that operators have unmanaged or put into maintenance.
+    Stream<String> unmanagedServices() {
+        return settings.stream().filter(each -> Set.of("is-managed", "maintenance").contains(each.option))
+                .flatMap(each -> each.subjects.stream()).filter(each -> each.kind == Kind.SERVICE).map(each -> each.firstName);
     }
 
     Set<String> standbyAfterwards() {
