@@ -58,7 +58,7 @@ push_change() {
     find_watched
     check_before_changes
     remember_status
-    remember_stops
+    remember_plan
     push
     rm "$START_DIR/built"
     remember_function push
@@ -74,7 +74,7 @@ back_change() {
     build
     show_plan
     find_watched
-    if [[ -e $RECORD.stops ]]; then : >"$RECORD.stops"; fi
+    rm -f "$RECORD.stops" "$RECORD.nodes"
     apply
     if has_joining_rule new.xml; then
         say "The new cluster nodes stay empty. To let them run resources: pcs constraint remove joining-nodes"

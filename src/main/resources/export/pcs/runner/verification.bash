@@ -1,6 +1,6 @@
 ## What a run has done to services and nodes. A change script keeps files for verify in the caller's folder:
-## RECORD.xml is the status before its first change, RECORD.stops names the resources that the plan stops, and
-## RECORD.done names the functions whose changes are complete.
+## RECORD.xml is the status before its first change, RECORD.stops names the resources that the plan stops,
+## RECORD.nodes has the new and readdressed nodes, and RECORD.done names the functions whose changes are complete.
 
 # Prints the nodes that were fenced during a run that stops early.
 report_fencing() {
@@ -32,10 +32,22 @@ remember_function() {
     echo "$1" >>"$RECORD.done"
 }
 
-remember_stops() {
+remember_plan() {
+    must helper new-connections before.xml new.xml state-before.xml
+    cp output "$RECORD.nodes"
     must helper announced-stops effects
     cp output stops
     cp output "$RECORD.stops"
+}
+
+# Pacemaker notices a lost connection only with its next monitor, so the status can look healthy until then.
+require_new_nodes_answer() {
+    local name address port
+    if [[ -n ${SKIP_REMOTE_CHECK-} || ! -e $RECORD.nodes ]]; then return; fi
+    while read -r name && read -r address && read -r port && read -r _; do
+        port_answers "$address" "$port" ||
+            stop "$name does not answer at $address, port $port. Restore that at once, or Pacemaker fences $name."
+    done <"$RECORD.nodes"
 }
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
@@ -45,6 +57,7 @@ verify_change() {
     if [[ -e $RECORD.stops ]]; then cp "$RECORD.stops" stops; fi
     if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
     wait_for_complete_configuration
+    require_new_nodes_answer
     report_status "$RECORD.xml"
     for name in "${FUNCTIONS[@]}"; do
         if contains "$name" build verify back || grep -qsxF "$name" "$RECORD.done"; then continue; fi

@@ -23,6 +23,10 @@ import org.quorate.model.Port;
 /// The addresses in the cluster's configuration count as well as those of ports: a cluster's files say nothing of hardware.
 final class AddressSteps {
 
+    /// Without that setting, Linux deletes the later addresses of a subnet together with the first.
+    static final String KEEP_NEW_ADDRESS = " First make the new one permanent, and set the sysctl "
+            + "net.ipv4.conf.all.promote_secondaries=1. Otherwise Linux can remove both.";
+
     private final Facts after;
     private final HardwareMatch hardware;
     /// The addresses at which the cluster reaches each node, by link.
@@ -107,7 +111,7 @@ final class AddressSteps {
     private void remove(String subject, ElementId element, String old, String now) {
         boolean isFree = Addresses.isNumeric(old) && Addresses.isNumeric(now) && !laterOwners.containsKey(Addresses.plain(old));
         if (isFree && removed.add(Addresses.plain(old))) {
-            steps.add(ManualStep.after("Remove the old address %s from %s.".formatted(old, subject)).about(element));
+            steps.add(ManualStep.after("Remove the old address %s from %s.".formatted(old, subject) + KEEP_NEW_ADDRESS).about(element));
         }
     }
 

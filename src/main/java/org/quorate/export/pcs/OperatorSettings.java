@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.export.pcs.SettingOwner.Kind;
+import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
@@ -126,7 +127,10 @@ public final class OperatorSettings {
     }
 
     private static OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
-        return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)");
+        boolean preventsStop = isUnmanaging(name, value) || (name.equals("maintenance") && CibBoolean.isTrue(value));
+        String first = !preventsStop ? "" : ". Pacemaker cannot stop what is unmanaged, so first run: "
+                + ShellQuoting.words(ending(owner, name, value, false));
+        return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)" + first);
     }
 
     private static String describe(SettingOwner owner, String name, String value) {

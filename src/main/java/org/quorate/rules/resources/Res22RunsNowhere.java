@@ -190,6 +190,10 @@ final class Res22RunsNowhere implements Rule {
                 return torn.get();
             }
         }
+        if (idle.roleLacks() && idle.reason() != Reason.COLOCATION && facts.nodes().find(needed).isPresent()) {
+            return about("%s cannot start: it needs the node %s, which accepts no resources.".formatted(resource.name(), needed), resource,
+                    constraints).withCase("no-eligible-node");
+        }
         if (idle.roleLacks()) {
             return idle.reason() == Reason.COLOCATION
                     ? about("%s has no eligible node because of its colocation with %s%s."

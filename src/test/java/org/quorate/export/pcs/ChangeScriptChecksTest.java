@@ -87,6 +87,7 @@ class ChangeScriptChecksTest {
             assertThat(calls()).contains("cib-push");
             assertThat(fenced.exit()).isEqualTo(1);
             assertThat(fenced.error()).contains("node far was fenced during this run");
+            assertThat(new ClusterOnAFile(folder).run("bash change.bash verify").error()).contains("far does not answer at 127.0.0.1");
         }
     }
 

@@ -163,7 +163,8 @@ class ManualStepsTest {
                 BEFORE + "Add the address 10.0.0.35 to elm, and keep 10.0.0.31 for now. A node that loses the address in use is fenced.",
                 AFTER + "Before elm gives up 10.0.0.31, restart its VM: pcs resource restart vm. This interrupts its services. "
                         + "Until then, Pacemaker stays connected to the old address.",
-                AFTER + "Remove the old address 10.0.0.12 from n2.", AFTER + "Remove the old address 10.0.0.31 from elm.");
+                AFTER + "Remove the old address 10.0.0.12 from n2." + AddressSteps.KEEP_NEW_ADDRESS,
+                AFTER + "Remove the old address 10.0.0.31 from elm." + AddressSteps.KEEP_NEW_ADDRESS);
     }
 
     @Test
@@ -215,8 +216,7 @@ class ManualStepsTest {
                 #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.
                 """, "bash THIS-FILE", """
                 # Manual steps after the script:
-                #   2. Remove the old address 10.0.0.12 from n2.
-                """);
+                #   2. Remove the old address 10.0.0.12 from n2.""", "promote_secondaries=1");
     }
 
     /// Leaves out the steps for the key and the daemons of remote nodes, which `RemoteNodeLifeTest` covers.

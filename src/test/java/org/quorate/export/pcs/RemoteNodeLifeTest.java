@@ -115,6 +115,14 @@ class RemoteNodeLifeTest {
                 .containsSubsequence("This change ends these settings", "resource far: target-role=Stopped");
     }
 
+    @Test
+    void theHeaderSaysToEndTheMaintenanceOfWhatIsRemoved() {
+        Design inMaintenance = withRemote("far", "10.0.0.31").meta("far", "maintenance", "true").design();
+
+        assertThat(ChangeScriptTest.ownPart(inMaintenance, cluster().design()))
+                .containsSubsequence("first run: pcs resource meta far maintenance=", "bash THIS-FILE");
+    }
+
     private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
         return ClusterOnAFile.of(folder, before.design(),
                 ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text());

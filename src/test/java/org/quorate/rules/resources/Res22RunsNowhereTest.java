@@ -11,6 +11,9 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.rules.Rules;
@@ -27,6 +30,14 @@ class Res22RunsNowhereTest {
     void whatIsBannedFromEveryNodeAndWhatDependsOnIt() {
         RuleVerdict.of(rule, two().location("A", "node1", "-INFINITY").location("A", "node2", "-INFINITY").colocation("B", "A", "INFINITY"))
                 .finds(on("A", "loc-A-node1", "loc-A-node2").ofCase("banned"), on("B", "col-B-A").ofCase("dependency").stating("A"));
+    }
+
+    @Test
+    void aRemoteNodeInStandbyIsNoMissingPromotion() {
+        Designs designs = two().remote("edge").entry("edge").confine("A", "edge").change(RemoteNodeEntry.class, "edge",
+                entry -> entry.withAttributes(List.of(NvSet.of(Nv.of("standby", "on")))));
+
+        assertThat(rule.check(designs.facts()).map(problem -> problem.message())).singleElement().asString().doesNotContain("promot");
     }
 
     @Test
