@@ -116,14 +116,15 @@ public final class Differences {
                 .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
     }
 
-    private static boolean hasNodes(Design design) {
-        return design.topology().all(ClusterNode.class).findAny().isPresent();
+    /// An imported CIB has no addresses either, but its corosync.conf is unknown.
+    private static boolean isDraft(Design design) {
+        return design.topology().cluster().validateWith().isEmpty() && design.topology().all(ClusterNode.class).findAny().isPresent();
     }
 
     private static Map<ObjectKey, Thing> corosync(Design design, Design other) {
         String conf = conf(design);
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
-        boolean areDrafts = conf.isEmpty() && hasNodes(design) && hasNodes(other) && conf(other).isEmpty();
+        boolean areDrafts = conf.isEmpty() && isDraft(design) && isDraft(other) && conf(other).isEmpty();
         if (!conf.isEmpty() || areDrafts) {
             Map<String, String> values = areDrafts ? CorosyncValues.withoutNodes(design) : CorosyncValues.of(conf);
             things.put(Type.COROSYNC.key(), new Thing(Type.COROSYNC.key(), Optional.empty(), ValueKey.byKey(values)));

@@ -20,7 +20,7 @@ import org.quorate.text.DataFile;
 record SettingOwner(Kind kind, String name) {
 
     /// Lists the values of each kind. The runner reads the same file.
-    static final String LIST = "/operator-settings.txt";
+    static final String LIST = "/export/pcs/runner/operator-settings.txt";
     static final SettingOwner CLUSTER = new SettingOwner(Kind.CLUSTER, "");
 
     private static final List<String> LINES = DataFile.lines(SettingOwner.class, LIST).toList();

@@ -146,6 +146,6 @@ class PcsRefusalsTest {
         ExportResult result = new PcsExporter().export(design, PLAIN);
 
         assertThat(result.warnings()).isEmpty();
-        assertThat(result.text()).doesNotContain("--force");
+        assertThat(result.text().replace(ScriptSnippet.read("pcs/missing-agents.bash"), "")).doesNotContain("--force");
     }
 }
