@@ -107,7 +107,7 @@ class FailedFencingTest {
     /// Pacemaker 2.1.5 gave up reconnecting after 91 s, and recovered the resource after 991 s.
     @Test
     void theRecheckIntervalBeginsAfterTheLastAttemptToReconnect() throws Exception {
-        Path foundry = Path.of("src/test/resources/cases/fencing/foundry.yaml");
+        Path foundry = Path.of("src/test/resources/cases/failed-fencing/foundry.yaml");
         Outcome outcome = play(foundry, "fail:fou-edge");
 
         Downtime downtime = outcome.downtimes().get("ledger");
@@ -117,7 +117,7 @@ class FailedFencingTest {
 
     @Test
     void aDeviceThatIsBannedFromTheRemainingNodesIsNotCalledUnreachable() throws Exception {
-        Outcome outcome = play(Path.of("src/test/resources/cases/fencing/loom.yaml"), "fail:loo1", "fail:loo-edge");
+        Outcome outcome = play(Path.of("src/test/resources/cases/failed-fencing/loom.yaml"), "fail:loo1", "fail:loo-edge");
 
         assertThat(outcome.fenced()).filteredOn(fencing -> !fencing.possible()).flatMap(FencingOutcome::attempts).singleElement()
                 .satisfies(attempt -> {
