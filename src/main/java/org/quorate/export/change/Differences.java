@@ -116,6 +116,11 @@ public final class Differences {
                 .export(design.withTopology(topology.withElements(topology.elements().without(unreached))), ExportOptions.DEFAULT).text();
     }
 
+    /// Whether a design says what its corosync.conf contains, apart from addresses.
+    public static boolean knowsCorosyncValues(Design design) {
+        return isDraft(design) || !conf(design).isEmpty();
+    }
+
     /// An imported CIB has no addresses either, but its corosync.conf is unknown.
     private static boolean isDraft(Design design) {
         return design.topology().cluster().validateWith().isEmpty() && design.topology().all(ClusterNode.class).findAny().isPresent();

@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.CorosyncValues;
+import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
@@ -145,14 +146,15 @@ public final class CorosyncChange {
     }
 
     /// Where a corosync.conf is not known, who comes and goes still is, and so are the values that the designs specify.
-    /// A node without an address is reached by its name.
+    /// A CIB alone specifies none, so those of the other design stay. A node without an address is reached by its name.
     private static Map<String, String> members(Design design, Design other) {
         Map<String, String> conf = new TreeMap<>();
         List<ClusterNode> nodes = design.topology().all(ClusterNode.class).toList();
         if (other.topology().all(ClusterNode.class).findAny().isEmpty()) {
             return conf;
         }
-        conf.putAll(CorosyncValues.withoutNodes(design));
+        boolean borrowsValues = !Differences.knowsCorosyncValues(design) && Differences.knowsCorosyncValues(other);
+        conf.putAll(CorosyncValues.withoutNodes(borrowsValues ? other : design));
         for (ClusterNode node : nodes) {
             boolean stays = other.topology().named(ClusterNode.class, node.name()).isPresent();
             List<String> addresses = stays || node.addresses().isEmpty() ? List.of(node.name()) : node.addresses();
@@ -160,8 +162,8 @@ public final class CorosyncChange {
                 conf.put("node %s ring%d_addr".formatted(node.name(), link), addresses.get(link));
             }
         }
-        if (PcsDefaults.twoNode(nodes.size(), design.topology().cluster().corosync().quorum(), design.topology().quorumDevice()
-                .isPresent())) {
+        boolean hasDevice = design.topology().quorumDevice().isPresent();
+        if (PcsDefaults.twoNode(nodes.size(), design.topology().cluster().corosync().quorum(), hasDevice)) {
             conf.put("quorum two_node", "1");
         }
         return conf;

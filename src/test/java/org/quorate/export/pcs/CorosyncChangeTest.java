@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,8 @@ import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Cluster;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 
 /// What a change script says and does about the quorum device, the tie breaker, and options that need a restart.
@@ -104,6 +107,19 @@ class CorosyncChangeTest {
         assertThat(Differences.between(before, after)).hasSize(1);
         assertThat(Hazards.of(before, after, List.of())).isEmpty();
         assertThat(ChangeScriptTest.ownPart(before, after)).contains("quorum device add model net").doesNotContain("two_node");
+    }
+
+    @Test
+    void aCibAloneDoesNotShowThatTheQuorumDeviceIsMissing() throws UnusableFileException {
+        Design withDevice = design("2 device");
+        Design draft = DesignText.parse("old.yaml", "quorate: 6\ncluster:\n  name: oak\n  nodes: [{node: oak1..oak2}]\n").design();
+        Cluster ofCib = Components.with(draft.topology().cluster(), "validateWith", Optional.of("pacemaker-3.9"));
+        Design imported = draft.withTopology(draft.topology().withCluster(ofCib));
+
+        assertThat(new CorosyncChange(imported, withDevice, Optional.empty()).commands())
+                .noneMatch(command -> command.calls("quorum", "device"));
+        assertThat(new CorosyncChange(withDevice, imported, Optional.empty()).commands())
+                .noneMatch(command -> command.calls("quorum", "device"));
     }
 
     @ParameterizedTest
