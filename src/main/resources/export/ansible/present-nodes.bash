@@ -1,4 +1,4 @@
-# Stops if the cluster has remote or guest nodes. A stopped cluster is judged by its saved CIB.
+# Stops if the cluster has remote or guest nodes. If the cluster is stopped, it checks the saved CIB.
 saved=/var/lib/pacemaker/cib/cib.xml
 unreadable() {
     echo "Nothing was changed: the CIB cannot be read, so this cluster may have remote or guest nodes." >&2

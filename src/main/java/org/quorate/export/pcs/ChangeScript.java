@@ -54,7 +54,7 @@ public final class ChangeScript {
     private static final Map<String, String> FUNCTIONS = Map.of("build",
             "builds new.xml from the current configuration, or from the CIB file that follows, and shows the impact; changes nothing",
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config",
-            VERIFY, "last, after all manual steps: waits for a stable cluster; exits with 1 if a service is down against the plan");
+            VERIFY, "last, after all manual steps: waits for a stable cluster; exits with 1 if a service is unexpectedly down");
     private static final String BACK = "back";
 
     private final Design after;

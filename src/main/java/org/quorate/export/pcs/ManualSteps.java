@@ -90,7 +90,7 @@ final class ManualSteps {
     private List<ManualStep> joiningNodes() {
         return after.topology().all(ClusterNode.class)
                 .filter(node -> corosync.joining().containsKey(node.name()) && node.addresses().isEmpty())
-                .map(node -> ManualStep.before("In the script's join function, add an addr= for each link of %s. Its addresses are unknown."
+                .map(node -> ManualStep.before("In the script's join_commands, add an addr= for each link of %s. Its addresses are unknown."
                         .formatted(node.name())).about(node.id()))
                 .toList();
     }
