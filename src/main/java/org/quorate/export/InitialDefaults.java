@@ -49,9 +49,12 @@ public final class InitialDefaults {
     /// Returns a later design as a change leaves it. If the cluster's CIB has lost the defaults, predictions must not assume them.
     public static Design afterChangeOf(Design cluster, Design design) {
         boolean areLost = !of(design, ExportOptions.DEFAULT).isEmpty() && sharedWith(cluster, design).equals(design);
+        if (!areLost) {
+            return design;
+        }
         // Defaults are assumed only without the schema that a real CIB names.
         Cluster found = Components.with(design.topology().cluster(), "validateWith", cluster.topology().cluster().validateWith());
-        return areLost ? design.withTopology(design.topology().withCluster(found)) : design;
+        return design.withTopology(design.topology().withCluster(found));
     }
 
     /// Whether a new CIB of the design's distribution has the set [#SET_ID], and the defaults of the export must take its place.
