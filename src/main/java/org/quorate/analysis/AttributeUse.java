@@ -75,7 +75,6 @@ public final class AttributeUse {
     }
 
     private boolean isEnabled(Primitive primitive) {
-        return facts.resources().inherited(primitive, "target-role", facts.topology().cluster().resourceDefaults())
-                .filter("Stopped"::equalsIgnoreCase).isEmpty();
+        return !facts.resources().isDisabled(primitive, facts.topology().cluster().resourceDefaults());
     }
 }

@@ -52,7 +52,7 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
         int tries = isFatal ? 1 : meta(facts, connection, "migration-threshold").flatMap(Numbers::integer).orElse(0);
         Operation monitor = Actions.monitors(connection).findFirst().orElseGet(() -> Actions.advisedMonitor(connection));
         Operation start = operation(connection, "start").orElseGet(() -> Operation.of("start", "0s", Map.of()));
-        boolean isDisabled = meta(facts, connection, "target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
+        boolean isDisabled = facts.resources().isDisabled(connection, cluster.resourceDefaults());
         boolean isManaged = cluster.property("maintenance-mode").filter(CibBoolean::isTrue).isEmpty()
                 && meta(facts, connection, "maintenance").filter(CibBoolean::isTrue).isEmpty()
                 && meta(facts, connection, "is-managed").filter(CibBoolean::isFalse).isEmpty();

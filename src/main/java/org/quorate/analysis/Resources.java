@@ -150,4 +150,11 @@ public final class Resources {
         return Stream.concat(Stream.concat(Stream.of(resource), parent(resource.name()).stream()), Stream.of(outermost(resource)))
                 .flatMap(each -> NvSet.text(each.metaAttributes(), name).stream()).findFirst().or(() -> NvSet.text(defaults, name));
     }
+
+    /// Whether a resource has `target-role=Stopped`, of its own or inherited.
+    ///
+    /// @param defaults the cluster's, for resources
+    public boolean isDisabled(Resource resource, List<NvSet> defaults) {
+        return inherited(resource, "target-role", defaults).filter("Stopped"::equalsIgnoreCase).isPresent();
+    }
 }

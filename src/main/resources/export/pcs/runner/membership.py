@@ -12,6 +12,7 @@ import joining
 import pcsd
 import sbd
 from masking import printable
+from runtime import TRUE
 
 TITLE = "This function would fail, because:"
 START_AGAIN = "Create the script again from the cluster's files."
@@ -19,7 +20,7 @@ CONNECT_TIMEOUT = 3
 
 
 def is_set(configuration, name):
-    return any(value.lower() in ("true", "on", "yes", "y", "1") for value in sbd.properties(configuration, [name]))
+    return any(value.lower() in TRUE for value in sbd.properties(configuration, [name]))
 
 
 def values_of(words, option):

@@ -47,7 +47,7 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
     }
 
     private int stage(Step step) {
-        if (addsGuest(step)) {
+        if (step.addsGuest()) {
             return stageOfFirst(joins, join -> join.nodes().stream().anyMatch(node -> step.from().contains(node.resource().id())));
         }
         return step.from().stream().mapToInt(object -> stage(joins, object)).max().orElse(0);
@@ -57,14 +57,9 @@ record CibTasks(Facts facts, List<Part> rest, List<Join> joins, PcsVersion versi
         return IntStream.range(0, joins.size()).filter(index -> test.test(joins.get(index))).findFirst().orElse(-1) + 1;
     }
 
-    static boolean addsGuest(Step step) {
-        return step instanceof Step.Say(var words, _) && words.size() > 2
-                && words.subList(0, 3).equals(List.of("cluster", "node", "add-guest"));
-    }
-
     /// A VM that is created from XML would be a guest node at once. It therefore lacks `remote-node` until it has been checked.
     private List<String> guestOptions(int stage) {
-        List<Step> additions = parts(CibTasks::addsGuest).stream().flatMap(part -> part.steps().stream()).toList();
+        List<Step> additions = parts(Step::addsGuest).stream().flatMap(part -> part.steps().stream()).toList();
         List<String> lines = new ArrayList<>();
         for (Remote guest : facts.remotes().stream().filter(Join::isGuest).toList()) {
             ElementId vm = guest.resource().id();

@@ -11,6 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.export.ansible.AnsibleText.Expression;
+import org.quorate.export.pcs.ScriptSnippet;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.ElementId;
 
@@ -47,8 +48,7 @@ record Join(List<Remote> nodes, Set<ElementId> objects) {
     }
 
     static boolean isDisabled(Facts facts, Remote remote) {
-        return facts.resources().inherited(remote.resource(), "target-role", facts.topology().cluster().resourceDefaults())
-                .filter("Stopped"::equalsIgnoreCase).isPresent();
+        return facts.resources().isDisabled(remote.resource(), facts.topology().cluster().resourceDefaults());
     }
 
     /// The role fails at `pcs cluster node clear` for each such node, after it has changed the cluster.
@@ -56,14 +56,13 @@ record Join(List<Remote> nodes, Set<ElementId> objects) {
     /// Source: tasks/shell_pcs/cluster-start-and-reload.yml of linux-system-roles/ha_cluster 1.32.1
     static Map<String, Object> taskBeforeRole() {
         return ShellTask.query("Check that the cluster has no remote or guest nodes yet",
-                List.of(ShellTask.read("ansible/present-nodes.bash")), "present_nodes", "check_mode", false);
+                List.of(ScriptSnippet.read("ansible/present-nodes.bash")), "present_nodes", "check_mode", false);
     }
 
     /// The cluster is not connected to these nodes yet, so the check ends no connection.
     Map<String, Object> check(Facts facts) {
-        List<String> script = new ArrayList<>(List.of(ShellTask.read("checks/remote-port.bash"), ShellTask.read("checks/remote-key.bash"),
-                "handshake_program() { cat <<'PROGRAM'\n" + ShellTask.read("checks/handshake.py") + "PROGRAM\n}\n",
-                ShellTask.read("ansible/joining.bash")));
+        List<String> script = new ArrayList<>(List.of(ScriptSnippet.read("checks/remote-port.bash"), ScriptSnippet.keyCheck(),
+                ScriptSnippet.read("ansible/joining.bash")));
         for (Remote remote : nodes.stream().filter(node -> !isDisabledGuest(facts, node)).toList()) {
             String name = remote.node().name();
             script.add("check_node %s %s".formatted(ShellQuoting.words(List.of(name, remote.writtenAddress().orElse(name), remote.port())),

@@ -102,7 +102,7 @@ final class RoleVariables {
 
     private boolean isBeyond(Step step) {
         boolean removesOperation = step instanceof Step.Say(var words, _) && words.contains("op") && words.contains("remove");
-        return needsTask(step) || CibTasks.addsGuest(step) || removesOperation || step.from().stream().anyMatch(beyond::contains);
+        return needsTask(step) || step.addsGuest() || removesOperation || step.from().stream().anyMatch(beyond::contains);
     }
 
     /// Reports it if the resources end up in another order than the design's, because the order breaks ties in placement.

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.export.ansible.AnsibleText.Expression;
 import org.quorate.export.ansible.AnsibleText.Script;
-import org.quorate.text.DataFile;
 
 /// Creates tasks that run bash.
 final class ShellTask {
@@ -36,10 +35,5 @@ final class ShellTask {
         block.putAll(map(keywords));
         block.put("block", List.of(run, stop));
         return block;
-    }
-
-    /// @param file relative to the resource folder `export`
-    static String read(String file) {
-        return DataFile.text(ShellTask.class, "/export/" + file).replace("\r\n", "\n");
     }
 }

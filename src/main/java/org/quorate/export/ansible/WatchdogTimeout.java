@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Durations;
 import org.quorate.export.ansible.AnsibleText.Expression;
+import org.quorate.export.pcs.ScriptSnippet;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.model.Cluster;
@@ -27,7 +28,7 @@ final class WatchdogTimeout {
 
     static Map<String, Object> taskBeforeRole() {
         return ShellTask.query("Note the watchdog timeout, which the role unsets",
-                List.of(ShellTask.read(FUNCTIONS), "print_timeouts " + ShellQuoting.words(OptionHistory.spellings(PROPERTY))),
+                List.of(ScriptSnippet.read(FUNCTIONS), "print_timeouts " + ShellQuoting.words(OptionHistory.spellings(PROPERTY))),
                 "earlier_watchdog_timeouts", "check_mode", false);
     }
 
@@ -36,7 +37,7 @@ final class WatchdogTimeout {
         long millis = OptionHistory.spellings(PROPERTY).stream().flatMap(name -> cluster.property(name).stream()).findFirst()
                 .flatMap(Durations::millis).orElse(0L);
         Map<String, Object> restore = ShellTask.of("Restore the watchdog timeout",
-                List.of(ShellTask.read(FUNCTIONS), "restore_timeouts " + Math.ceilDiv(millis, 1000)),
+                List.of(ScriptSnippet.read(FUNCTIONS), "restore_timeouts " + Math.ceilDiv(millis, 1000)),
                 "when", "ha_cluster_sbd_enabled | d(false) | bool", "throttle", 1,
                 "environment", map("EARLIER_TIMEOUTS", new Expression("earlier_watchdog_timeouts.stdout")));
         return List.of(restore, map("name", "Stop after the failure of the role", "ansible.builtin.fail",

@@ -65,8 +65,7 @@ final class RemoteNodeSteps {
     /// Whether a configuration has a resource, and lets it run.
     private static boolean letsRun(Facts facts, String name) {
         return facts.resources().find(name)
-                .map(resource -> facts.resources().inherited(resource, "target-role", facts.topology().cluster().resourceDefaults()))
-                .filter(role -> role.filter("Stopped"::equalsIgnoreCase).isEmpty()).isPresent();
+                .filter(resource -> !facts.resources().isDisabled(resource, facts.topology().cluster().resourceDefaults())).isPresent();
     }
 
     /// The steps, in the order in which they are due at each moment.

@@ -33,8 +33,6 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
             has() { CIB_file=work.xml cibadmin --query --xpath "//configuration//$1" >/dev/null 2>&1; }
             is_new() { if has "$1"; then echo "Already exists: $1"; return 1; fi; }""";
 
-    private static final List<String> ADD_GUEST = List.of("cluster", "node", "add-guest");
-
     /// Consecutive steps that create the object at the same XPath; without one, they can be repeated.
     private record Block(Optional<String> path, List<Step> steps) {
     }
@@ -77,8 +75,8 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
         if (step instanceof Step.Insert) {
             return Optional.empty();
         }
-        boolean addsGuest = step instanceof Step.Say say && say.words().stream().limit(ADD_GUEST.size()).toList().equals(ADD_GUEST);
-        return element(step).flatMap(RepeatableSteps::path).map(path -> addsGuest ? path + "//*" + where("name", "remote-node") : path);
+        return element(step).flatMap(RepeatableSteps::path)
+                .map(path -> step.addsGuest() ? path + "//*" + where("name", "remote-node") : path);
     }
 
     private static Optional<String> path(Element element) {

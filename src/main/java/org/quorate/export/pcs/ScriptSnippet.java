@@ -7,7 +7,7 @@ import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.text.DataFile;
 
 /// Copies files from the resource folder `export` into a script.
-final class ScriptSnippet {
+public final class ScriptSnippet {
 
     /// The one file that is derived from the agent catalogue instead of being read.
     static final String ATTRIBUTE_WRITERS = "attribute-writers.txt";
@@ -21,7 +21,7 @@ final class ScriptSnippet {
     }
 
     /// The bash function `require_key`, and the function that prints its Python program.
-    static String keyCheck() {
+    public static String keyCheck() {
         return "%s\nhandshake_program() { cat <<'PROGRAM'\n%sPROGRAM\n}\n".formatted(read("checks/remote-key.bash"),
                 read("checks/handshake.py"));
     }
@@ -34,7 +34,7 @@ final class ScriptSnippet {
     }
 
     /// @param file relative to the folder `export`, unless it starts with a slash
-    static String read(String file) {
+    public static String read(String file) {
         if (file.equals(ATTRIBUTE_WRITERS)) {
             return AttributeWriterTable.builtIn();
         }

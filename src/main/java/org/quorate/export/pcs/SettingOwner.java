@@ -1,7 +1,6 @@
 package org.quorate.export.pcs;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -13,6 +12,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.text.DataFile;
+import org.quorate.text.Identifiers;
 
 /// The cluster, a node or a resource, as the holder of values that operators switch.
 ///
@@ -29,7 +29,7 @@ record SettingOwner(Kind kind, String name) {
         CLUSTER, NODE, RESOURCE;
 
         String word() {
-            return name().toLowerCase(Locale.ROOT);
+            return Identifiers.of(this);
         }
     }
 

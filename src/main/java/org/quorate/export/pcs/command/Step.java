@@ -8,6 +8,12 @@ public sealed interface Step {
     /// The elements that it says something of; empty: the cluster as a whole.
     List<ElementId> from();
 
+    /// Whether it turns a VM into a guest node.
+    default boolean addsGuest() {
+        List<String> command = List.of("cluster", "node", "add-guest");
+        return this instanceof Say say && say.words().stream().limit(command.size()).toList().equals(command);
+    }
+
     /// A pcs command.
     ///
     /// @param words what stands behind `pcs -f FILE`
