@@ -118,7 +118,8 @@ wait_for_complete_configuration() {
     fi
 }
 
-# The push of a change script reports a service that is down, but exits with 0: users rely on that status. Its verify fails.
+# The push of a change script reports a service that is down, but exits with 0: users rely on that status.
+# Its verify fails.
 verify_cluster() {
     wait_for_complete_configuration
     require_watchdogs present "${WATCHED[@]}"
