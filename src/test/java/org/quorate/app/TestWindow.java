@@ -322,6 +322,18 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         Frames.after(window::offerRecovery);
     }
 
+    /// The same, after the file has changed. Both happen in one turn of the JavaFX thread: a new start could not have watched the change.
+    public void offerRecoveryAfterWriting(Path file, String text) {
+        Frames.after(() -> {
+            try {
+                Files.writeString(file, text);
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+            window.offerRecovery();
+        });
+    }
+
     public void run(Command command) {
         Frames.after(() -> actions().run(command));
     }

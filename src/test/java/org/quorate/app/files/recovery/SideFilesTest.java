@@ -156,9 +156,8 @@ class SideFilesTest {
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
-        Files.writeString(file, Files.readString(file).replace("cores: 16", "cores: 32"));
         window.dialogs().willAnswer("Restore");
-        window.offerRecovery();
+        window.offerRecoveryAfterWriting(file, Files.readString(file).replace("cores: 16", "cores: 32"));
         Frames.until(() -> !window.labels("#changed-on-disk .label").isEmpty());
         window.fire("Merge");
         window.settle();
@@ -313,10 +312,9 @@ class SideFilesTest {
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
         String theirs = Files.readString(file).replace("rack-a", "rack-east");
-        Files.writeString(file, theirs);
 
         window.dialogs().willAnswer("Restore", "Cancel");
-        window.offerRecovery();
+        window.offerRecoveryAfterWriting(file, theirs);
         window.run(Command.SAVE);
 
         assertThat(window.dialogs().asked()).hasSize(2).allMatch(question -> question.contains("has changed on disk"));
@@ -329,9 +327,8 @@ class SideFilesTest {
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
-        Files.writeString(file, "# colleague\n" + Files.readString(file));
         window.dialogs().willAnswer("Restore", "Keep my version");
-        window.offerRecovery();
+        window.offerRecoveryAfterWriting(file, "# colleague\n" + Files.readString(file));
         window.commit(Edit.put("Add more", Host.named(ElementId.of("more"), "more")));
         Frames.until(() -> isKept(window, "Add more") && isKept(window, "Add spare"));
         window.run(Command.SAVE);
