@@ -31,12 +31,12 @@ public record ReplacingExporter(Exporter exporter, UnaryOperator<String> comment
         List<String> platforms = options.target().isPresent() ? List.of() : UnknownPlatform.warnings(design.topology());
         List<String> warnings = Stream.concat(platforms.stream(), result.warnings().stream()).toList();
         return new ExportResult(result.text(), leftOut, result.origins(), warnings)
-                .withHeader(result.text().isEmpty() ? List.of() : header(design));
+                .withHeader(result.text().isEmpty() ? List.of() : header(design, options));
     }
 
     /// One comment for each sentence.
-    private List<String> header(Design design) {
-        return RuntimeNotes.caution(design.topology()).stream()
+    private List<String> header(Design design, ExportOptions options) {
+        return RuntimeNotes.caution(design.topology(), options).stream()
                 .flatMap(text -> Stream.of(text.replaceAll("[\\p{C}\\v]", "?").split("(?<=\\.) ", -1))).map(comment).toList();
     }
 
@@ -47,7 +47,7 @@ public record ReplacingExporter(Exporter exporter, UnaryOperator<String> comment
 
     @Override
     public Optional<String> caution(Design design, ExportOptions options) {
-        return Stream.concat(RuntimeNotes.caution(design.topology()).stream(), caution(options).stream())
+        return Stream.concat(RuntimeNotes.caution(design.topology(), options).stream(), caution(options).stream())
                 .reduce((first, second) -> first + " " + second);
     }
 }

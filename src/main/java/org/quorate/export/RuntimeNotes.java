@@ -8,6 +8,8 @@ import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.AttributeUse;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.LeftOut;
+import org.quorate.model.Element;
+import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.text.Names;
 
@@ -28,18 +30,28 @@ public final class RuntimeNotes {
     }
 
     /// The caution for an export that does not read the cluster; empty if nothing depends on what agents write.
-    public static Optional<String> caution(Topology design) {
-        return Stream.concat(singlePush(design).stream(), lostState(design).stream()).reduce((first, second) -> first + " " + second);
+    public static Optional<String> caution(Topology design, ExportOptions options) {
+        return Stream.concat(singlePush(design, options).stream(), lostState(design).stream()).reduce((first, second) -> first + " "
+                + second);
     }
 
     /// The caution for an export that applies rules together with the resources that write their node attributes.
-    public static Optional<String> singlePush(Topology design) {
-        List<String> writers = new AttributeUse(Facts.of(design)).writers().stream().filter(writer -> !writer.isService())
+    /// A selection is concerned only with the writers that it contains, and with those whose attribute it reads.
+    public static Optional<String> singlePush(Topology design, ExportOptions options) {
+        Facts facts = Facts.of(design);
+        List<Element> selected = options.select().stream().flatMap(id -> design.find(id).stream()).toList();
+        List<String> writers = new AttributeUse(facts).writers().stream().filter(writer -> !writer.isService())
+                .filter(writer -> selected.isEmpty() || selected.stream().anyMatch(element -> concerns(element, writer, facts)))
                 .map(AttributeUse.Writer::resource).distinct().toList();
         return writers.isEmpty() ? Optional.empty()
                 : Optional.of(("On a running cluster, services can stop if this export adds or changes %s, "
                         + "because rules then read a node attribute that is not set yet. The guarded pcs script waits for the attribute.")
                         .formatted(Names.listed(writers, NAMED)));
+    }
+
+    private static boolean concerns(Element element, AttributeUse.Writer writer, Facts facts) {
+        boolean hasWriter = element instanceof Resource resource && facts.resources().isIn(writer.resource(), resource);
+        return hasWriter || AttributeUse.readBy(element).anyMatch(writer.attribute()::equals);
     }
 
     /// The caution about the state that agents keep in the configuration; empty if none does.

@@ -44,7 +44,7 @@ final class Excerpt {
     /// The caution for an excerpt that can contain a rule or the writer of its node attribute.
     static Optional<String> caution(Topology topology, ExportOptions options) {
         boolean isConcerned = options.isPartial() && options.section().map(List.of("resources", "constraints")::contains).orElse(true);
-        return isConcerned ? RuntimeNotes.singlePush(topology) : Optional.empty();
+        return isConcerned ? RuntimeNotes.singlePush(topology, options) : Optional.empty();
     }
 
     /// @param replacesDefaults see [InitialDefaults#areReplaced]
@@ -64,14 +64,15 @@ final class Excerpt {
         return commands.withHeader(header.stream().map(line -> "# " + ShellQuoting.comment(line)).toList());
     }
 
+    /// The commands that read and change the cluster are comments, because users' automation runs an excerpt on its own work.xml.
     /// The subshell lets a failure end the commands, but not the terminal into which they were pasted.
     private void commands(Topology topology, List<Part> parts, boolean replacesDefaults) {
         text.lines("""
-                # Run these commands in bash, as root on a cluster node. Only the last one changes the cluster.
-                # The earlier ones build work.xml, and delete it after a failure. pcs skips objects that already exist.
+                # 1. In bash, as root on a cluster node, copy the configuration:
+                #    (umask 077; pcs cluster cib before.xml && cp before.xml work.xml)
+                # 2. Run the following commands. They edit only work.xml, and skip objects that already exist.
                 (
-                set -e; trap 'rm -f work.xml' ERR; umask 077
-                pcs cluster cib before.xml; cp before.xml work.xml""");
+                set -e; trap 'echo "A command failed. Do not apply work.xml." >&2' ERR""");
         text.lines(RepeatableSteps.FUNCTIONS);
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);
@@ -89,8 +90,8 @@ final class Excerpt {
         text.lines("""
                 )
 
-                # To review the result first:  pcs -f work.xml config
-                pcs cluster cib-push work.xml diff-against=before.xml""");
+                # 3. Review the result with "pcs -f work.xml config". Then apply it:
+                #    pcs cluster cib-push work.xml diff-against=before.xml""");
     }
 
     private boolean isWanted(Step step) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.OnlineCib;
@@ -220,5 +221,18 @@ class AttributeStagesTest {
         }
         assertThat(new PcsExporter().export(design, ExportOptions.DEFAULT.withSection("constraints")).text())
                 .startsWith("# On a running cluster, services can stop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web, false", "web-needs, true", "ping-clone, true"})
+    void aSelectionStatesTheRiskOnlyIfItReadsOrWritesTheAttribute(String name, boolean isStated) {
+        Design design = pinging().design();
+        ExportOptions selection = ExportOptions.DEFAULT.withSelect(List.of(Designs.id(name)));
+
+        for (String format : List.of("cib", "pcs")) {
+            String text = Exporters.named(format).orElseThrow().export(design, selection).text();
+
+            assertThat(text.contains("services can stop")).as(text).isEqualTo(isStated);
+        }
     }
 }

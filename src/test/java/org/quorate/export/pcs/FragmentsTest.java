@@ -73,6 +73,23 @@ class FragmentsTest {
     }
 
     @Test
+    void runningSelectedCommandsChangesOnlyTheGivenCopy() throws IOException {
+        RealTool.require("pcs");
+        start(Designs.cluster().nodes(2).design());
+        String before = live();
+        Files.writeString(folder.resolve("work.xml"), export("cib", Designs.cluster().nodes(2).resource("mine").design(),
+                ExportOptions.DEFAULT));
+        String commands = export("pcs", Designs.cluster().nodes(2).resource("web").design(), ExportOptions.DEFAULT.withSection(
+                "resources"));
+
+        Outcome outcome = new ScriptRun(folder, commands).run(Map.of("CIB_file", folder.resolve("live.xml").toString()));
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(folder.resolve("work.xml")).content().contains("id=\"mine\"", "id=\"web\"");
+        assertThat(live()).isEqualTo(before);
+    }
+
+    @Test
     void mergesXmlWithObjectsThatPcsHasCreated() throws Exception {
         Design design = read("changes/guest.yaml");
         Files.writeString(folder.resolve("live.xml"), Comparison.withNodes(0));
@@ -117,7 +134,7 @@ class FragmentsTest {
         Outcome outcome = apply("pcs", design, ExportOptions.DEFAULT.withSelect(List.copyOf(design.topology().elements().ids())));
 
         assertThat(outcome.exit()).isNotZero();
-        assertThat(outcome.error()).contains("exists with other resources");
+        assertThat(outcome.error()).contains("exists with other resources", "Do not apply work.xml");
         assertThat(live()).isEqualTo(before);
     }
 
@@ -151,7 +168,9 @@ class FragmentsTest {
         RealTool.require("pcs");
         String text = export(format, design, options);
         Files.writeString(folder.resolve("THIS-FILE"), text);
-        String commands = format.equals("pcs") ? text : text.lines().toList().getLast().replaceAll("^<!-- | -->$", "");
+        String commands = format.equals("pcs")
+                ? "set -e\n" + text.replaceAll("(?m)^# {4}(?=.*before\\.xml)", "")
+                : text.lines().toList().getLast().replaceAll("^<!-- | -->$", "");
         return new ScriptRun(folder, commands).run(Map.of("CIB_file", folder.resolve("live.xml").toString()));
     }
 
