@@ -12,6 +12,7 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Elements;
+import org.quorate.model.Resource;
 
 /// Two designs that differ in the listed changes and in nothing else, so that each consequence has a listed cause. The order of
 /// objects, ids, spellings and what a cluster records about itself can affect findings and placement, but are no changes.
@@ -36,7 +37,7 @@ record Alignment(Design before, Design after) {
         return inOrderOf(before, Restoration.of(changes, before).apply(after));
     }
 
-    /// An element that the model lacks stays behind its predecessor.
+    /// A resource that the model lacks comes last, as pcs appends it. Any other such element stays behind its predecessor.
     private static Design inOrderOf(Design model, Design design) {
         Map<Object, Integer> ranks = new HashMap<>();
         int count = 0;
@@ -48,7 +49,8 @@ record Alignment(Design before, Design after) {
         List<Element> elements = new ArrayList<>();
         for (Element element : design.topology().elements()) {
             rank = ranks.getOrDefault(key(element), rank);
-            byId.put(element.id(), rank);
+            boolean isAppended = element instanceof Resource && !ranks.containsKey(key(element));
+            byId.put(element.id(), isAppended ? count : rank);
             elements.add(element);
         }
         elements.sort(Comparator.comparingInt(element -> byId.getOrDefault(element.id(), 0)));

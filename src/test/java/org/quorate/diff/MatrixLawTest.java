@@ -120,12 +120,22 @@ class MatrixLawTest {
     /// Compares two designs in both directions, and returns the number of cells that get worse.
     private static int check(Design original, Design changed, int seed) {
         Design one = original.withScenarios(List.of()).withGoals(seed % 2 == 0 ? List.of() : GOALS);
-        // A comparison ignores the order of objects.
-        Design other =
-                Alignment.of(one, changed, Differences.between(one, changed)).after().withScenarios(List.of()).withGoals(one.goals());
-        GoalMatrix first = GoalSearch.of(Facts.of(one.topology())).all(one, LocalDate.EPOCH);
-        GoalMatrix second = GoalSearch.of(Facts.of(other.topology())).all(other, LocalDate.EPOCH);
-        return check(one, first, other, second, seed) + check(other, second, one, first, seed);
+        Design other = asApplied(one, changed);
+        Design restored = asApplied(other, one);
+        GoalMatrix first = matrix(one);
+        GoalMatrix second = matrix(other);
+        GoalMatrix third = List.copyOf(restored.topology().elements().ids()).equals(List.copyOf(one.topology().elements().ids())) ? first
+                : matrix(restored);
+        return check(one, first, other, second, seed) + check(other, second, restored, third, seed);
+    }
+
+    /// A comparison takes the objects in the order in which a change script leaves them.
+    private static Design asApplied(Design before, Design after) {
+        return Alignment.of(before, after, Differences.between(before, after)).after().withScenarios(List.of()).withGoals(before.goals());
+    }
+
+    private static GoalMatrix matrix(Design design) {
+        return GoalSearch.of(Facts.of(design.topology())).all(design, LocalDate.EPOCH);
     }
 
     private static int check(Design before, GoalMatrix old, Design after, GoalMatrix now, int seed) {

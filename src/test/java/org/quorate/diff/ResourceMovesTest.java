@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,8 @@ import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// What the cluster does with a new configuration, as Pacemaker's own scheduler plans it.
 class ResourceMovesTest {
@@ -50,6 +53,15 @@ class ResourceMovesTest {
         assertThat(moves).extracting(ResourceMove::resource, ResourceMove::kind, move -> move.why().orElse(""))
                 .containsExactly(org.assertj.core.groups.Tuple.tuple("db", Kind.RESTART, ""),
                         org.assertj.core.groups.Tuple.tuple("web", Kind.RESTART, "db"));
+    }
+
+    @Test
+    void aNewResourceIsPlacedLastBecausePcsAppendsIt() {
+        Design before = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("a").resource("b").design();
+        Design after = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("new").resource("a").resource("b").design();
+
+        assertThat(Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).moves())
+                .extracting(move -> move.kind() + " " + move.resource()).containsExactly("START new");
     }
 
     @Test
