@@ -21,6 +21,10 @@ record StopOrder(boolean pushFirst, String reason) {
             return Optional.of(new StopOrder(sbd.get().kind() == ObjectChange.Kind.REMOVED,
                     "Pacemaker shuts down if watchdog fencing is configured but SBD is not running"));
         }
+        boolean setsOnlyQuorum = stopped.stream().allMatch(command -> command.calls("quorum", "update"));
+        if (joins && setsOnlyQuorum && stopped.stream().anyMatch(command -> command.words().contains(TieBreakerState.OPTION + "=1"))) {
+            return Optional.of(new StopOrder(true, "Corosync decides at its start whether the number of nodes allows auto_tie_breaker"));
+        }
         if (joins && stopped.stream().anyMatch(command -> !command.byHand())) {
             return Optional.of(new StopOrder(false, "new nodes join before the push, and need the new corosync.conf"));
         }

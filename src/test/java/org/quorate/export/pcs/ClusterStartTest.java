@@ -8,7 +8,11 @@ import org.quorate.Designs;
 class ClusterStartTest {
 
     private static Designs delayed(int nodes) {
-        Designs designs = Designs.cluster().nodes(nodes).sbd("/dev/sdb").sbdOption("SBD_DELAY_START", "92");
+        return delayed(nodes, "/dev/sdb");
+    }
+
+    private static Designs delayed(int nodes, String... disks) {
+        Designs designs = Designs.cluster().nodes(nodes).sbd(disks).sbdOption("SBD_DELAY_START", "92");
         for (int number = 1; number <= nodes; number++) {
             designs.addresses("node" + number, "192.0.2." + number);
         }
@@ -23,6 +27,14 @@ class ClusterStartTest {
     void aJoiningNodeIsStartedWithTimeForTheDelay() {
         assertThat(change(delayed(3), delayed(5))).doesNotContain("--start").containsSubsequence("pcs cluster node add node4",
                 "pcs cluster start node4 --wait=180 --request-timeout=272", "pcs cluster node add node5");
+    }
+
+    @Test
+    void nodesThatJoinAStoppedClusterAreStartedWithTimeForTheDelay() {
+        String[] noDisks = {};
+
+        assertThat(change(delayed(3, noDisks), delayed(5, noDisks))).doesNotContain("--start").containsSubsequence("\njoin() {",
+                "pcs cluster stop --all", "pcs cluster start --all --wait=180 --request-timeout=272");
     }
 
     @Test

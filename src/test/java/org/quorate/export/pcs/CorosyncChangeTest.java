@@ -97,6 +97,11 @@ class CorosyncChangeTest {
     }
 
     @Test
+    void theTieBreakerIsSetAfterTheFourthNodeHasJoined() throws UnusableFileException {
+        assertThat(script("3", "4 tie")).contains("FUNCTIONS=(join build push outage ");
+    }
+
+    @Test
     void aDraftWithoutAddressesGetsItsQuorumDeviceToo() throws UnusableFileException {
         String draft = "quorate: 6\ncluster:\n  name: oak\n  nodes: [{node: oak1..oak2}]\n";
         Design before = DesignText.parse("old.yaml", draft).design();

@@ -221,8 +221,8 @@ class ManualStepsTest {
 
     /// Leaves out the steps for the key and the daemons of remote nodes, which `RemoteNodeLifeTest` covers.
     private static List<String> addressSteps(String before, String after) throws UnusableFileException {
-        return steps(before, after).stream().filter(step -> step.contains("address") && !step.contains("pacemaker_remote") && !step
-                .contains("pcsd")).toList();
+        return steps(before, after).stream().filter(step -> step.contains("address"))
+                .filter(step -> !step.contains("pacemaker_remote") && !step.contains("pcsd")).toList();
     }
 
     private static List<String> steps(String before, String after) throws UnusableFileException {
