@@ -20,6 +20,7 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.OperatorSetting;
@@ -127,7 +128,16 @@ public final class Comparison {
 
     /// Whether anything but kept settings differs.
     public boolean needsScript() {
-        return !changes.isEmpty() && (kept.isEmpty() || !Differences.between(before, deployed).isEmpty());
+        return !appliedChanges().isEmpty();
+    }
+
+    /// Returns the [#changes] as the script makes them: without the kept settings, and without objects that differ in nothing else.
+    public List<ObjectChange> appliedChanges() {
+        if (kept.isEmpty()) {
+            return changes;
+        }
+        Set<ObjectKey> listed = changes.stream().map(ObjectChange::key).collect(Collectors.toSet());
+        return Differences.between(before, deployed).stream().filter(change -> listed.contains(change.key())).toList();
     }
 
     /// How the cluster of the earlier design stands, if its CIB says so.

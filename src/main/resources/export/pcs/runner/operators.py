@@ -2,6 +2,7 @@
 
 operator-settings.txt lists the values. A value of the new configuration wins, and so does the script's list ENDED.
 """
+import copy
 import sys
 
 import cib
@@ -56,7 +57,8 @@ def keep(new, old):
     new_names = {"cluster": {}, "node": renames.successors(old, new), "resource": renames.resources(new)}
     new_owners, remote_nodes, ids = owners_in(new), joining.nodes_in(new), cib.count_ids(new)
     retired = set(joining.nodes_in(old)) - set(remote_nodes)
-    for (kind, old_name), old_owner in owners_in(old).items():
+    # Members come before their group, because their own values win.
+    for (kind, old_name), old_owner in sorted(owners_in(old).items(), key=lambda entry: depth(entry[1])):
         if not settings_of(kind, old_name, old_owner):
             continue
         name = new_names[kind].get(old_name, old_name)
@@ -65,8 +67,24 @@ def keep(new, old):
         elif (kind, name) in new_owners and not (kind == "node" and name in retired):
             keep_values(kind, old_name, old_owner, name, new_owners[kind, name], ids)
         else:
-            note_losses(old_name, [pair for _, pair in settings_of(kind, old_name, old_owner)])
+            members = list(heirs(old_owner, new_names["resource"], new_owners))
+            for member in members:
+                keep_values(kind, old_name, with_name_in_ids(old_owner), member, new_owners[kind, member], ids)
+            if not members:
+                note_losses(old_name, [pair for _, pair in settings_of(kind, old_name, old_owner)])
     keep_bans_and_moves(new, old, new_names, retired)
+
+
+def depth(owner):
+    return max((1 + depth(member) for member in owner if member.tag in RESOURCE_TAGS), default=0)
+
+
+def heirs(removed, new_names, new_owners):
+    """Yields the new names of the remaining members. They take over the settings of a dissolved group or clone."""
+    for member in removed:
+        if member.tag in RESOURCE_TAGS:
+            name = new_names.get(member.get("id"), member.get("id"))
+            yield from [name] if ("resource", name) in new_owners else heirs(member, new_names, new_owners)
 
 
 def note_losses(name, pairs):
@@ -76,6 +94,15 @@ def note_losses(name, pairs):
         is_true = value.lower() in runtime.TRUE
         if {"target-role": value.lower() != "started", "is-managed": not is_true}.get(setting, is_true):
             note(f"! {name}: {setting}={value} ends, because {name} is removed")
+
+
+def with_name_in_ids(owner):
+    """Returns a copy from which each member gets ids of its own, whichever tool has chosen the original ones."""
+    result, prefix = copy.deepcopy(owner), owner.get("id") + "-"
+    for part in result.findall(".//*[@id]"):
+        if not part.get("id").startswith(prefix):
+            part.set("id", prefix + part.get("id"))
+    return result
 
 
 def keep_values(kind, old_name, old_owner, name, owner, ids):

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
@@ -90,8 +91,8 @@ class OperatorSettingsTest {
         assertThat(json.get("kept")).hasSize(4);
         assertThat(json.get("resources")).isEmpty();
         assertThat(json.get("consequences")).isEmpty();
-        assertThat(Answer.to("diff", CLUSTER, DESIGN).out()).containsSubsequence("- cluster properties", "maintenance-mode: true",
-                "node birch: standby=on. To end it: pcs node unstandby birch");
+        assertThat(Answer.to("diff", CLUSTER, DESIGN).out()).containsSubsequence("leaves alone", "- cluster properties",
+                "maintenance-mode: true", "node birch: standby=on. To end it: pcs node unstandby birch").doesNotContain("Changes");
     }
 
     @Test
@@ -131,6 +132,33 @@ class OperatorSettingsTest {
         String cluster = Files.move(folder.resolve("new.xml"), folder.resolve("unmanaged.xml")).toString();
 
         assertThat(built(cluster, script(cluster, changedDesign()))).contains("name=\"is-managed\"", "enabled=\"false\"", "10.61.0.81");
+    }
+
+    @Test
+    void theMembersOfADissolvedGroupStayDisabled() throws IOException {
+        String design = """
+                quorate: 6
+                cluster:
+                  name: oak
+                  nodes: [{node: oak1..oak2}]
+                  resources:
+                    - {primitive: a, agent: 'ocf:pacemaker:Dummy'}
+                    - {primitive: b, agent: 'ocf:pacemaker:Dummy'}
+                    - {primitive: c, agent: 'ocf:pacemaker:Dummy'}
+                """;
+        String loose = Files.writeString(folder.resolve("loose.yaml"), design).toString();
+        String grouped = Files.writeString(folder.resolve("grouped.yaml"), design + "    - {group: g, members: [a, b, c]}").toString();
+        Files.writeString(folder.resolve("grouped.xml"), Answer.to("export", grouped, "--format", "cib").out());
+        built("grouped.xml", "cp \"$2\" new.xml; pcs -f new.xml resource disable g; pcs -f new.xml resource meta c target-role=Started");
+        String cluster = Files.move(folder.resolve("new.xml"), folder.resolve("disabled.xml")).toString();
+
+        for (String before : List.of(grouped, cluster)) {
+            assertThat(built(cluster, script(before, loose))).doesNotContain("<group").containsSubsequence("id=\"a\"", "value=\"Stopped\"",
+                    "id=\"b\"", "value=\"Stopped\"", "id=\"c\"").containsOnlyOnce("value=\"Started\"")
+                    .doesNotContainPattern("(?s)id=\"c\".*value=\"Stopped\"");
+        }
+        assertThat(Answer.to("diff", cluster, loose).out()).contains("pcs resource enable a", "pcs resource enable b")
+                .doesNotContain("pcs resource enable c").doesNotContainPattern("(?mi)^start +[ab] ");
     }
 
     @Test

@@ -13,13 +13,11 @@ import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.SimilarConsequences;
-import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
-import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
@@ -47,8 +45,12 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
         consequences("Worse after the change", consequences(false));
         actions();
-        changes("Changes", comparison.changes());
+        List<ObjectChange> applied = comparison.appliedChanges();
+        changes("Changes", applied);
         manualSteps();
+        Set<ObjectKey> changed = applied.stream().map(ObjectChange::key).collect(Collectors.toSet());
+        changes("Differences that the change script leaves alone",
+                comparison.changes().stream().filter(change -> !changed.contains(change.key())).toList());
         heading("Kept by the change script, unless you use --clear-operator-settings", comparison.keptSettings());
         comparison.keptSettings().forEach(setting -> out.unwrapped("  ", Style.PLAIN, setting.line(), ""));
         changes("Design only (no effect on the cluster)", comparison.paperwork());
@@ -62,7 +64,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     }
 
     private void verdict() {
-        List<Kind> kinds = appliedKinds();
+        List<Kind> kinds = comparison.appliedChanges().stream().map(ObjectChange::kind).toList();
         int kept = comparison.keptSettings().size();
         String counts = "%d to add, %d to change, %d to remove%s.".formatted(Collections.frequency(kinds, Kind.ADDED),
                 Collections.frequency(kinds, Kind.CHANGED), Collections.frequency(kinds, Kind.REMOVED),
@@ -84,19 +86,10 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         sentences.add(interruption());
         out.line(String.join(" ", sentences));
         if (!comparison.errors().isEmpty()) {
-            out.line("The new design has %s in total. Run quorate check for details."
-                    .formatted(Count.of(comparison.errors().size(), "error")));
+            String subject = kept == 0 ? "The new design" : "With the kept settings, the new design";
+            out.line("%s has %s in total. Run quorate check for details.".formatted(subject, Count.of(comparison.errors().size(),
+                    "error")));
         }
-    }
-
-    /// Returns what the script does to each listed object. It leaves one alone that differs only in a kept setting.
-    private List<Kind> appliedKinds() {
-        if (comparison.keptSettings().isEmpty()) {
-            return comparison.changes().stream().map(ObjectChange::kind).toList();
-        }
-        Set<ObjectKey> listed = comparison.changes().stream().map(ObjectChange::key).collect(Collectors.toSet());
-        return Differences.between(comparison.before(), OperatorSettings.keep(comparison.keptSettings(), comparison.after())).stream()
-                .filter(change -> listed.contains(change.key())).map(ObjectChange::kind).toList();
     }
 
     /// Goals are counted apart, because `check` reports all goals with one cause as one finding.

@@ -275,7 +275,7 @@ public final class ChangeScript {
         text.paragraph(stages.description());
         text.paragraph(tasks);
         text.list("Goals (simulated):", options.goals());
-        text.shortcomings(options.findings(), List.of());
+        text.errorsAfterChange(options.findings());
         text.list(UncheckedHardware.TITLE, uncheckedHardware);
     }
 

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Resources;
 import org.quorate.export.pcs.SettingOwner.Kind;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.CibBoolean;
@@ -58,7 +59,7 @@ public final class OperatorSettings {
 
     public static List<OperatorSetting> missingIn(Design later, Design earlier) {
         OperatorSettings settings = new OperatorSettings(earlier.topology(), later.topology());
-        settings.addValues(SettingOwner.CLUSTER, Optional.of(SettingOwner.CLUSTER));
+        settings.addValues(SettingOwner.CLUSTER, Optional.of(SettingOwner.CLUSTER), Set.of());
         for (Element element : earlier.topology().elements()) {
             switch (element) {
                 case ClusterNode _, RemoteNodeEntry _ -> settings.addNode(element.name());
@@ -96,20 +97,39 @@ public final class OperatorSettings {
 
     private void addNode(String name) {
         addValues(new SettingOwner(Kind.NODE, name),
-                later.nodes().find(renames.node(name)).map(node -> new SettingOwner(Kind.NODE, node.name())));
+                later.nodes().find(renames.node(name)).map(node -> new SettingOwner(Kind.NODE, node.name())), Set.of());
     }
 
     private void addResource(String name) {
-        addValues(new SettingOwner(Kind.RESOURCE, name),
-                later.resources().find(renames.resource(name)).map(resource -> new SettingOwner(Kind.RESOURCE, resource.name())));
+        SettingOwner owner = new SettingOwner(Kind.RESOURCE, name);
+        List<String> heirs = heirs(name);
+        if (heirs.isEmpty()) {
+            addValues(owner, Optional.empty(), Set.of());
+        }
+        for (String heir : heirs) {
+            SettingOwner member = new SettingOwner(Kind.RESOURCE, heir);
+            Set<String> ownValues = heir.equals(name) ? Set.of()
+                    : member.settings().stream().filter(setting -> NvSet.names(member.sets(earlier), setting)).collect(Collectors.toSet());
+            addValues(owner, Optional.of(new SettingOwner(Kind.RESOURCE, renames.resource(heir))), ownValues);
+        }
+    }
+
+    /// Returns the resource if it remains, or else its remaining members. They take over the settings of a dissolved group or clone.
+    private List<String> heirs(String name) {
+        if (later.resources().exists(renames.resource(name))) {
+            return List.of(name);
+        }
+        List<String> members = earlier.named(Resource.class, name).map(Resources::children).orElse(List.of());
+        return members.stream().flatMap(member -> heirs(member).stream()).toList();
     }
 
     /// @param successor empty: the object is removed
-    private void addValues(SettingOwner owner, Optional<SettingOwner> successor) {
+    /// @param overruled the settings for which the successor had a value of its own
+    private void addValues(SettingOwner owner, Optional<SettingOwner> successor, Set<String> overruled) {
         List<NvSet> sets = owner.sets(earlier);
         for (String name : owner.settings()) {
             boolean isSpecified = successor.filter(each -> NvSet.names(each.sets(later.topology()), name)).isPresent();
-            if (isSpecified || isLeftByScript(sets, name)) {
+            if (isSpecified || overruled.contains(name) || isLeftByScript(sets, name)) {
                 continue;
             }
             NvSet.text(sets, name).ifPresent(value -> found.add(successor.map(each -> plain(owner, each, name, value))

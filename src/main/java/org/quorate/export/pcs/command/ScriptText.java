@@ -65,6 +65,11 @@ public final class ScriptText {
         list("Omitted or changed:", leftOut.stream().map(LeftOut::message).toList());
     }
 
+    /// What is wrong with the cluster that a change leaves. Kept settings of operators count too.
+    public void errorsAfterChange(List<String> findings) {
+        list("Errors after the change:", findings);
+    }
+
     /// Lists what pcs refuses.
     public void refusals(List<String> refusals) {
         list("Warnings:", refusals);
