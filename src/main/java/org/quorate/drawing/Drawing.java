@@ -34,6 +34,7 @@ import org.quorate.drawing.look.ServiceLook;
 import org.quorate.drawing.look.StandingLook;
 import org.quorate.drawing.look.StripLook;
 import org.quorate.drawing.scene.Captions;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkSet;
@@ -95,12 +96,12 @@ public final class Drawing {
 
     /// @param prospect how things stand in a what-if
     public Drawing(Scene scene, TextMeasure measure, Prospect prospect) {
-        this(scene, measure, prospect, new Directory(scene.facts(), scene.topology()), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
+        this(scene, measure, prospect, directory(scene), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
     }
 
     /// @param traces of an earlier design
     Drawing(Scene scene, TextMeasure measure, DiffMarks traces) {
-        this(scene, measure, Prospect.NONE, new Directory(scene.facts(), scene.topology()), Emphasis.ALL, traces);
+        this(scene, measure, Prospect.NONE, directory(scene), Emphasis.ALL, traces);
     }
 
     private Drawing(Scene scene, TextMeasure measure, Prospect prospect, Directory directory, Emphasis lights, DiffMarks traces) {
@@ -129,6 +130,10 @@ public final class Drawing {
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
         standing = new StandingLook(scene, prospect, measure, names);
+    }
+
+    private static Directory directory(Scene scene) {
+        return new Directory(scene.facts(), scene.topology(), scene.arrangement().labelsPorts());
     }
 
     /// The same, with all but some boxes stepping back.
@@ -340,7 +345,8 @@ public final class Drawing {
 
     /// Whether each host and storage shows the labels of its ports.
     public boolean labelsPorts(View view) {
-        return view.isFull() || scene.seen(view).portLabels().isPresent();
+        return view.isFull() ? scene.arrangement().labelsPorts()
+                : scene.seen(view).portLabels().isPresent() || scene.seen(view).detail().has(Detail.Extra.PORT_ROWS);
     }
 
     /// What is painted of one link.

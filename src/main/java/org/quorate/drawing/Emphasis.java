@@ -10,7 +10,6 @@ import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
-import org.quorate.drawing.state.CableState;
 import org.quorate.drawing.state.Standings;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
@@ -59,13 +58,13 @@ record Emphasis(Optional<Set<BoxId>> boxes, Set<BoxId> cabled) {
         return new Group(group.id(), group.name(), group.layer(), group.bounds(), group.shapes().stream().map(Emphasis::faded).toList());
     }
 
-    /// A cable is dimmed with its card, and a trunk with its switch. One that has failed is never dimmed.
+    /// A cable is dimmed with its card, and a trunk with its switch. One that has failed or is missing is never dimmed.
     Link on(Link link) {
-        if (boxes.isEmpty() || link.state() != CableState.NORMAL) {
+        if (boxes.isEmpty() || link.isFault()) {
             return link;
         }
         boolean isLit = switch (link.kind()) {
-            case RING, CABLE, OPEN_PORT, TRUNK, UPLINK, SITES -> link.id().element().map(BoxId::of).filter(cabled::contains).isPresent();
+            case RING, CABLE, TRUNK, UPLINK, SITES -> link.id().element().map(BoxId::of).filter(cabled::contains).isPresent();
             default -> true;
         };
         return isLit ? link : link.withFaint(true);

@@ -236,10 +236,10 @@ public record Legend(String title, String remark, List<Entry> entries) {
     private static Entry trunk() {
         return entry(pen -> {
             Point dot = new Point(WIDTH - 8, HEIGHT / 2);
-            pen.shapes().add(Shape.Line.solid(dot.x(), 0, dot.x(), HEIGHT, Token.TRUNK, LinkKind.TRUNK.px()));
-            pen.shapes().add(Shape.Line.solid(4, dot.y(), dot.x(), dot.y(), Token.NET_BLUE, LinkKind.CABLE.px()));
-            pen.fill(1, dot.y() - 3.5, 7, 7, Token.NET_BLUE);
-            LinkLook.end(Link.End.JOINT, new Point(0, dot.y()), dot, Token.NET_BLUE, 1, pen.shapes());
+            pen.shapes().add(Shape.Line.solid(dot.x(), 0, dot.x(), HEIGHT, Token.CABLE, 1));
+            pen.shapes().add(Shape.Line.solid(4, dot.y(), dot.x(), dot.y(), Token.CABLE, 1));
+            pen.fill(1, dot.y() - 2.5, 5, 5, Token.CABLE);
+            LinkLook.end(Link.End.JOINT, new Point(0, dot.y()), dot, Token.CABLE, 0.67, pen.shapes());
         }, "port, cabled to the trunk of a switch");
     }
 

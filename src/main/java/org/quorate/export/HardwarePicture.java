@@ -33,11 +33,17 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 ///
 /// @param step the what-if step; empty: normal operation
 /// @param hasShields whether nodes show how they are fenced, which would answer the questions of a lesson
-public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) implements ViewPicture {
+/// @param labelsPorts whether ports have their labels without the Network overlay, too
+public record HardwarePicture(Optional<Snapshot> step, boolean hasShields, boolean labelsPorts) implements ViewPicture {
 
     public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty(), true);
+    public static final HardwarePicture LABELLED = new HardwarePicture(Optional.empty(), true, true);
     /// How far the marks of a box may reach beyond it, in world units.
     private static final double MARKS = 16;
+
+    public HardwarePicture(Optional<Snapshot> step, boolean hasShields) {
+        this(step, hasShields, false);
+    }
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
@@ -56,7 +62,8 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) imple
     }
 
     /// Returns the drawing of a scene at the step, with the overlay.
-    Drawing drawing(Scene normal, ExportOptions options) {
+    Drawing drawing(Scene plain, ExportOptions options) {
+        Scene normal = options.look().overlay() == Overlay.NETWORK ? plain.withPortsFirst() : labelsPorts ? plain.withPortLabels() : plain;
         Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks()).showing(links(options));
         Standings standings = step.map(now -> StandingsReading.at(scene.arrangement(), now)).orElse(Standings.NONE);
         Drawing drawing = step.isEmpty() && hasShields ? new Drawing(scene, new BundledFonts())

@@ -62,6 +62,11 @@ public final class Arrangement {
         return containment.placement();
     }
 
+    /// Whether cards have room for the labels of their ports; see [LabelledLayout].
+    public boolean labelsPorts() {
+        return containment.labelsPorts();
+    }
+
     /// Whether it omits boxes of the design.
     public boolean isExcerpt() {
         return containment.isExcerpt();

@@ -37,9 +37,9 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
         return cabling.ports().isEmpty() ? this : with(new Cabling(List.of(), cabling.links(), 0, 0, cabling.tracks(), cabling.linkTracks(), cabling.tier()));
     }
 
-    /// Returns the width that the longest label of its ports needs.
+    /// Returns the width that the longest label of its ports needs, or 0 if they are not labelled.
     public double labelWidth() {
-        return Cabling.labelWidth(cabling.ports(), id);
+        return cabling.width() == 0 ? 0 : Cabling.labelWidth(cabling.ports(), id);
     }
 
     /// Whether it is the canvas, or a site or rack that shows its contents.

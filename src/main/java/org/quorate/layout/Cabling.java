@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 ///
 /// @param ports  the lines on its right edge, from the top
 /// @param links  its uplinks, or the two halves of a site link
-/// @param width  of the column of port labels; for a switch, site link or network, of the whole box
+/// @param width  of the column of port labels, 0 without them; for a switch, site link or network, of the whole box
 /// @param margin the space right of the box
 /// @param tracks in a site, rack or the canvas, the number of trunks and links between its contents; for a switch, 1 if its trunk leaves
 ///               its place
@@ -26,6 +26,7 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
     public static final double STUB = 36;
 
     private static final double PORT_PITCH = 18;
+    private static final double LABELLED_PITCH = 22;
     /// A high card spreads its ports, so that their labels have room at a smaller zoom.
     private static final double WIDEST_PITCH = 30;
     private static final double AROUND_PORTS = 15;
@@ -68,7 +69,7 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
 
     /// The height that a card needs for its ports.
     double height() {
-        return ports.isEmpty() ? 0 : FIRST_PORT + ports.size() * PORT_PITCH;
+        return ports.isEmpty() ? 0 : FIRST_PORT + ports.size() * (width > 0 ? LABELLED_PITCH : PORT_PITCH);
     }
 
     /// Returns the distance of a port from the top of its card. The ports of a low card share its height.

@@ -27,6 +27,7 @@ final class CablingPlan {
     static final double SITE_LINK_LEG = 28;
 
     private final Topology topology;
+    private final boolean labelsPorts;
     private final Cable.OfPorts portCables;
     private final SwitchTiers tiers;
     private final Map<BoxId, BoxId> parents = new HashMap<>();
@@ -38,14 +39,15 @@ final class CablingPlan {
     private final Map<BoxId, Integer> linkTracks = new HashMap<>();
     private final Map<BoxId, Double> siteMargins = new HashMap<>();
 
-    private CablingPlan(Topology topology) {
+    private CablingPlan(Topology topology, boolean labelsPorts) {
+        this.labelsPorts = labelsPorts;
         this.topology = topology;
         portCables = new Cable.OfPorts(topology);
         tiers = new SwitchTiers(topology);
     }
 
-    static Box addTo(Box root, Topology topology) {
-        CablingPlan plan = new CablingPlan(topology);
+    static Box addTo(Box root, Topology topology, boolean labelsPorts) {
+        CablingPlan plan = new CablingPlan(topology, labelsPorts);
         List<Box> visible = new ArrayList<>();
         plan.collect(root, visible);
         visible.forEach(plan::findLeads);
@@ -183,11 +185,16 @@ final class CablingPlan {
             case ROOT, SITE, RACK -> {
                 double margin = (ownPorts.isEmpty() ? 0 : cardMargin) + siteMargins.getOrDefault(box.id(), 0.0);
                 Box place = box.folded() ? box : box.withChildren(cabledChildren(box));
-                double width = Math.max(0, Cabling.labelWidth(ownPorts, box.id()) - FREE_IN_PLACE);
+                double width = labelWidth(ownPorts, box, FREE_IN_PLACE);
                 yield place.with(new Cabling(ownPorts, ownLinks, width, margin, ownTracks + ownLinkTracks, ownLinkTracks, 0));
             }
             case VM, GROUP, SERVICE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> box;
         };
+    }
+
+    /// Returns what a box grows by for the labels of its ports. It is positive exactly if it has labels.
+    private double labelWidth(List<Lead> leads, Box box, double free) {
+        return labelsPorts && !leads.isEmpty() ? Math.max(1, Cabling.labelWidth(leads, box.id()) - free) : 0;
     }
 
     private List<Box> cabledChildren(Box place) {
@@ -199,7 +206,7 @@ final class CablingPlan {
             leads.forEach(lead -> lead.to().ifPresent(trunks::add));
             hasPorts |= !leads.isEmpty();
             if (child.kind() != Kind.SITE && child.kind() != Kind.RACK) {
-                labelWidth = Math.max(labelWidth, Cabling.labelWidth(leads, child.id()) - (child.kind() == Kind.PDU ? FREE_IN_PDU : 0));
+                labelWidth = Math.max(labelWidth, labelWidth(leads, child, child.kind() == Kind.PDU ? FREE_IN_PDU : 0));
             }
         }
         double margin = hasPorts ? Cabling.STUB + trunks.size() * Cabling.TRACK : 0;

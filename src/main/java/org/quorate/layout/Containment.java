@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
 
 /// What the drawing shows inside what: site, rack, host, virtual machine, service; at its edges networks, power, storage,
@@ -20,8 +22,10 @@ import org.quorate.simulate.Placement;
 /// @param promoted the boxes of promoted instances, and of the groups and bundle replicas around them
 /// @param placement where resources are drawn in normal operation
 /// @param isExcerpt whether boxes are omitted; see [Excerpt]
+/// @param roles of the hosts; those of one role are equally wide
+/// @param labelsPorts whether cards have room for the labels of their ports
 public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementId, List<BoxId>> instances, Set<BoxId> promoted,
-        Placement placement, boolean isExcerpt) {
+        Placement placement, boolean isExcerpt, Map<BoxId, MachineRole> roles, boolean labelsPorts) {
 
     /// @param placement where resources run; those that run nowhere are put into a tray
     public static Containment of(Design design, Facts facts, Placement placement) {
@@ -30,5 +34,9 @@ public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementI
 
     public Optional<BoxId> standIn(ElementId element) {
         return Optional.ofNullable(standIns.get(element));
+    }
+
+    Containment withPortLabels(Topology topology) {
+        return new Containment(CablingPlan.addTo(root, topology, true), standIns, instances, promoted, placement, isExcerpt, roles, true);
     }
 }

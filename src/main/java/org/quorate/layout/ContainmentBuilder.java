@@ -47,6 +47,7 @@ final class ContainmentBuilder {
     private final Map<String, BoxId> nodeBoxes = new HashMap<>();
     private final Map<ElementId, BoxId> standIns = new LinkedHashMap<>();
     private final Map<ElementId, List<BoxId>> instances = new HashMap<>();
+    private final Map<BoxId, MachineRole> roles = new HashMap<>();
     private BoxId common = BoxId.ROOT;
 
     ContainmentBuilder(Design design, Facts facts, Placement placement) {
@@ -71,9 +72,10 @@ final class ContainmentBuilder {
         new FenceBoxes(facts, design.diagram(), this, common).add();
         topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note.text())));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
-        Box root = CablingPlan.addTo(family.tree(), topology);
+        Box root = CablingPlan.addTo(family.tree(), topology, false);
         return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
-                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement, false);
+                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement, false,
+                Map.copyOf(roles), false);
     }
 
     private boolean isPromoted(Box box) {
@@ -97,6 +99,7 @@ final class ContainmentBuilder {
         int spareRows = hasMovableResources() ? 1 : 0;
         for (Host host : topology.all(Host.class).toList()) {
             add(host.id(), Kind.HOST, place(host.place()), facts.nodes().role(host.id()) == MachineRole.MEMBER ? spareRows : 0);
+            roles.put(BoxId.of(host.id()), facts.nodes().role(host.id()));
             if (!host.supplies().isEmpty() || host.memory().isPresent()) {
                 family.addFoot(BoxId.of(host.id()));
             }
@@ -104,6 +107,7 @@ final class ContainmentBuilder {
         for (Node node : facts.nodes().all()) {
             if (node.kind() != Node.Kind.GUEST && node.machine().filter(this::isMachine).isEmpty()) {
                 add(node.element(), Kind.HOST, BoxId.ROOT, node.isClusterNode() ? spareRows : 0);
+                roles.put(BoxId.of(node.element()), node.isClusterNode() ? MachineRole.MEMBER : MachineRole.REMOTE);
                 nodeBoxes.putIfAbsent(node.name(), BoxId.of(node.element()));
             }
         }

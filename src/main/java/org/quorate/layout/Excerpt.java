@@ -50,8 +50,8 @@ public final class Excerpt {
     }
 
     private static Containment with(Box root, Containment whole, Topology topology, boolean isExcerpt) {
-        return new Containment(CablingPlan.addTo(root, topology), whole.standIns(), whole.instances(), whole.promoted(), whole.placement(),
-                isExcerpt);
+        return new Containment(CablingPlan.addTo(root, topology, whole.labelsPorts()), whole.standIns(), whole.instances(),
+                whole.promoted(), whole.placement(), isExcerpt, whole.roles(), whole.labelsPorts());
     }
 
     private static Box collapsed(Box box) {

@@ -2,6 +2,7 @@ package org.quorate.layout;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.model.ElementId;
 import org.quorate.text.Count;
 
 /// One line that leaves a box: a cable, or all cables from the inside of a collapsed box to one other box.
@@ -16,6 +17,11 @@ public record Lead(Optional<BoxId> to, List<Cable> cables) {
     /// Whether this line stands for anything but a single cable of the box that it leaves.
     public boolean isBundle(BoxId from) {
         return cables.size() > 1 || !from.equals(BoxId.of(cables.getFirst().from().element()));
+    }
+
+    /// Returns the network of each of its cables that has one.
+    public List<ElementId> networks() {
+        return cables.stream().flatMap(cable -> cable.network().stream()).toList();
     }
 
     /// Returns what the line carries: "ring1", "BMC", or for a bundle "4 cables".

@@ -1,18 +1,40 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.quorate.analysis.MachineRole;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram.Size;
 
 /// Lays out hosts and what is inside them.
-record Machines(Pins pins) {
+///
+/// @param widths of the hosts without the labels of their ports
+record Machines(Pins pins, Map<BoxId, Double> widths) {
 
     /// from so many machines on one host on, they are drawn as one row each
     private static final int CROWD = 9;
     private static final double CONTENT_TOP = Sizes.HOST_HEADER + 4;
+
+    /// Each host is as wide as the widest of its role, unless the diagram stores its size.
+    static Machines of(Pins pins, Containment containment) {
+        Machines alone = new Machines(pins, Map.of());
+        Map<BoxId, MachineRole> roles = containment.roles();
+        List<Box> hosts = containment.root().all()
+                .filter(box -> box.kind() == Kind.HOST && !box.folded() && pins.storedSize(box).isEmpty()).toList();
+        Map<MachineRole, Double> widest = new EnumMap<>(MachineRole.class);
+        for (Box host : hosts) {
+            double width = alone.host(host).width() - host.cabling().width() - host.cabling().margin();
+            widest.merge(roles.getOrDefault(host.id(), MachineRole.OUTSIDE), width, Math::max);
+        }
+        Map<BoxId, Double> widths = new HashMap<>();
+        hosts.forEach(host -> widths.put(host.id(), widest.getOrDefault(roles.getOrDefault(host.id(), MachineRole.OUTSIDE), 0.0)));
+        return new Machines(pins, widths);
+    }
 
     Laid host(Box host) {
         if (host.folded()) {
@@ -26,14 +48,16 @@ record Machines(Pins pins) {
         }
         List<Laid> free = within.free(inside);
         double gap = crowded ? Sizes.SERVICE_GAP : Sizes.VM_GAP;
+        double width = widths.getOrDefault(host.id(), Sizes.HOST_WIDTH);
+        int columns = Math.max(columns(free, gap), (int) (width / (Sizes.VM_WIDTH + Sizes.VM_GAP)));
         List<Child> fixed = within.fixed(inside);
         List<Child> children = within.isShown() && !fixed.isEmpty() ? new HostColumns(CONTENT_TOP, gap).join(fixed, free)
-                : new Columns(Math.min(columns(free, gap), fittingColumns(host)), Sizes.VM_GAP, gap).place(free, Sizes.PADDING, CONTENT_TOP, fixed);
+                : new Columns(Math.min(columns, fittingColumns(host)), Sizes.VM_GAP, gap).place(free, Sizes.PADDING, CONTENT_TOP, fixed);
         double right = children.stream().mapToDouble(Child::right).max().orElse(0);
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.HOST_HEADER);
         int spareRows = canMakeRoom(inside) ? 0 : host.rows();
         double height = bottom + 6 + spareRows * Sizes.SPARE_ROW + Sizes.foot(host);
-        Size size = pins.size(host, Math.max(Sizes.HOST_WIDTH, right + 8) + host.cabling().width(),
+        Size size = pins.size(host, Math.max(width, right + 8) + host.cabling().width(),
                 Math.max(Math.max(Sizes.FOLDED, host.cabling().height()), height));
         return new Laid(host.withRows(spareRows), size.width() + host.cabling().margin(), size.height(), children, false);
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.analysis.MachineRole;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.PreviousPositions.Seat;
 import org.quorate.model.Diagram;
@@ -76,9 +77,11 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
             Map<ElementId, BoxId> standIns = new LinkedHashMap<>(before.containment().standIns());
             standIns.values().retainAll(gone);
             standIns.putAll(after.containment().standIns());
+            Map<BoxId, MachineRole> roles = new HashMap<>(before.containment().roles());
+            roles.putAll(after.containment().roles());
             return new Overlaid(
                     Packing.arrange(new Containment(root, standIns, after.containment().instances(), after.containment().promoted(),
-                            after.placement(), false),
+                            after.placement(), false, roles, false),
                             diagram, seats(decided)), gone, moved);
         }
 

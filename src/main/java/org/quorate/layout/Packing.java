@@ -24,7 +24,7 @@ public final class Packing {
 
     /// Leaves everything where it was shown, and changes only what it must: what has grown or is new makes others give way.
     public static Arrangement arrange(Containment containment, Diagram diagram, PreviousPositions seats) {
-        return arrange(containment, new Places(diagram, seats.within(containment.root())).root(containment.root()));
+        return arrange(containment, new Places(diagram, seats.within(containment.root()), containment).root(containment.root()));
     }
 
     static Arrangement arrange(Containment containment, Laid root) {

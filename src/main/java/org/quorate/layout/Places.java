@@ -36,9 +36,9 @@ final class Places {
     private record RackPlan(BoxId rack, int columns) {
     }
 
-    Places(Diagram diagram, PreviousPositions seats) {
+    Places(Diagram diagram, PreviousPositions seats, Containment containment) {
         pins = new Pins(diagram, seats, BoxId.ROOT, new Room(Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY, Sizes.SITE_GAP, Sizes.SITE_GAP));
-        machines = new Machines(pins);
+        machines = Machines.of(pins, containment);
     }
 
     /// Gives the sites the shape with which the whole drawing fits a screen best.

@@ -75,7 +75,8 @@ public final class Relocation {
         } while (moves.values().removeAll(full));
         Containment old = before.containment();
         Box root = rebuilt(old.root());
-        Containment next = new Containment(root, old.standIns(), old.instances(), Set.copyOf(promoted), old.placement(), old.isExcerpt());
+        Containment next = new Containment(root, old.standIns(), old.instances(), Set.copyOf(promoted), old.placement(), old.isExcerpt(),
+                old.roles(), old.labelsPorts());
         return Packing.arrange(next, laid(root));
     }
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Links;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
+import org.quorate.export.HardwarePicture;
 import org.quorate.export.svg.PlacePictures;
 import org.quorate.export.svg.SvgExporter;
 import org.quorate.model.Topology;
@@ -49,7 +50,7 @@ final class Figure {
     private record Picture(String svg, double width, double height) {
 
         static Picture of(Review review, double scale) {
-            Look look = Look.PRINT.withLegend(true).withScale(scale);
+            Look look = Look.PRINT.withView(HardwarePicture.LABELLED).withLegend(true).withScale(scale);
             String svg = new SvgExporter().export(review.design(), review.facts(), ExportOptions.DEFAULT.withLook(look)).text();
             Matcher size = SIZE.matcher(svg);
             if (!size.find()) {

@@ -258,7 +258,8 @@ public enum Command {
 
     /// Whether a drop-down always lists it. The search and its keys run it in any case.
     public boolean isListed() {
-        return submenu != Submenu.OVERLAY || List.of(OVERLAY_NONE, OVERLAY_POWER, OVERLAY_FENCING, OVERLAY_PLACEMENT).contains(this);
+        return submenu != Submenu.OVERLAY || List.of(OVERLAY_NONE, OVERLAY_POWER, OVERLAY_NETWORK, OVERLAY_FENCING, OVERLAY_PLACEMENT)
+                .contains(this);
     }
 
     /// With the submenu before it where the text alone does not say enough: "Theme: Dark".

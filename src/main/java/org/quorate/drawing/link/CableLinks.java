@@ -47,7 +47,13 @@ public final class CableLinks {
         this.directory = directory;
         this.lines = lines;
         gaps = new LineGaps(lines);
-        lines.forEach(line -> links.add(inState(link(line), states.of(line))));
+        Set<BoxId> branches = new HashSet<>();
+        for (CableLine line : lines) {
+            Link link = inState(link(line), states.of(line));
+            // A card can have a branch above its trunk and one below.
+            boolean isSecond = line.kind() == CableLine.Kind.TRUNK && !branches.add(link.id());
+            links.add(isSecond ? link.withId(link.id().part(link.id().part() + " below")) : link);
+        }
     }
 
     /// In a comparison, a port can have its removed cable beside its new one.
@@ -77,7 +83,9 @@ public final class CableLinks {
             Link link = links.get(i);
             if (line.kind() == CableLine.Kind.CABLE && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
                 traces.add(trace(link, " route", line.wholeRoute(), Token.INK));
-                traces.add(trace(link, " end", line.points(), link.ink()));
+                if (directory.colours().areShown()) {
+                    traces.add(trace(link, " end", line.points(), link.ink()));
+                }
             }
         }
         return traces;
@@ -121,7 +129,16 @@ public final class CableLinks {
             }
         };
         List<ElementId> carried = topology.find(cable.from().element(), SiteLink.class).map(SiteLink::networks).orElse(networks);
-        return link.asCable(line.kind() == CableLine.Kind.TRUNK ? Token.TRUNK : directory.colours().ofAll(carried), gaps.in(line.points()));
+        return link.asCable(ink(line, carried), gaps.in(line.points()));
+    }
+
+    /// A missing cable is never quiet.
+    private Token ink(CableLine line, List<ElementId> carried) {
+        return switch (line.kind()) {
+            case OPEN -> directory.colours().ofAll(carried);
+            case TRUNK -> directory.colours().ofLine(List.of());
+            case CABLE, UPLINK, SITE_LINK -> directory.colours().ofLine(carried);
+        };
     }
 
     /// Whether two switches are in different sites. That is not assumed if the site of one is unknown.

@@ -43,6 +43,8 @@ public final class LinkLook {
     private static final Set<Link.End> ALWAYS_MARKED = EnumSet.of(Link.End.JOINT, Link.End.QUESTION);
     /// the least size of a joint on the screen, as a share of its size at 100 %
     private static final double SMALLEST_MARK = 0.55;
+    /// the size of the joint of a quiet cable, as a share of the usual one
+    private static final double QUIET_JOINT = 0.67;
     /// half the gap at a crossing, in world units
     private static final double GAP = 4;
     /// the same at least, in pixels
@@ -130,7 +132,11 @@ public final class LinkLook {
     }
 
     private static Ink ink(Link link) {
-        return link.faint() ? faint(link.ink()) : link.ink();
+        return link.faint() ? faint(isQuiet(link) ? Token.TRUNK : link.ink()) : link.ink();
+    }
+
+    private static boolean isQuiet(Link link) {
+        return link.ink() == Token.CABLE;
     }
 
     private static Group line(Link link, View view) {
@@ -138,11 +144,11 @@ public final class LinkLook {
         Ink ink = ink(link);
         // Bundles run through gaps of a few pixels.
         boolean isDouble = link.look() == LinkKind.SITES;
-        double px = view.isFull() ? link.look().px() : isDouble ? SMALL_DOUBLE : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
+        double px = view.isFull() ? link.look().px() - (isQuiet(link) && !isDouble ? 1 : 0) : isDouble ? SMALL_DOUBLE : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
         Shape.Dash dash = link.state().dash(link.kind().dash());
         double phase = 0;
         int gap = 0;
-        double half = Math.max(GAP, SMALLEST_GAP * view.unit());
+        double half = Math.max(isQuiet(link) && !isDouble ? GAP / 2 : GAP, SMALLEST_GAP * view.unit());
         List<Point> route = link.route();
         for (int i = 1; i < route.size(); i++) {
             Point from = route.get(i - 1);
@@ -163,6 +169,9 @@ public final class LinkLook {
         }
         if (!INWARD.contains(link.kind()) && (view.isFull() || ALWAYS_MARKED.contains(link.end()) || link.kind() == LinkKind.UPLINK)) {
             double size = (view.isFull() ? 1 : Math.max(1, SMALLEST_MARK * view.unit())) * (isDouble ? DOUBLE_MARK : 1);
+            if (isQuiet(link) && link.end() == Link.End.JOINT && !isDouble) {
+                size = Math.max(QUIET_JOINT, QUIET_JOINT * view.unit() * View.LEAST_FULL);
+            }
             end(link.start(), route.get(1), route.getFirst(), ink, size, shapes);
             end(link.end(), route.get(route.size() - 2), route.getLast(), ink, size, shapes);
         }

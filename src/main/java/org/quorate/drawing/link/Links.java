@@ -90,7 +90,8 @@ public final class Links {
         }
         List<Link> all = new ArrayList<>();
         CableLinks network = cables(seen);
-        network.all().forEach(link -> all.add(overlay && !wanted.kinds().contains(link.kind()) ? link.withFaint(true) : link));
+        network.all().forEach(link -> all.add(overlay && !wanted.kinds().contains(link.kind()) && !link.isFault()
+                ? link.withFaint(true) : link));
         all.addAll(network.traces(overlay && !wanted.kinds().contains(LinkKind.CABLE) ? Set.of() : selected));
         new Detours(seen, view).round(links).forEach(link -> all.add(LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)));
         if (!wanted.paths().isEmpty()) {

@@ -10,27 +10,29 @@ import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.state.CableStates;
-import org.quorate.layout.Cable;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 
-/// Draws the ports on the right edge of a card, each with its network and switch. A port that stands for several cables has their number.
+/// Draws the ports on the right edge of a card, each with its network and switch if the picture labels ports.
+/// A port that stands for several cables has their number.
 public record CardPorts(NetworkColours colours, CableStates states) {
 
     private static final double SIDE = 7;
+    /// The side of a port without a label, as a share of the usual one.
+    private static final double QUIET = 0.7;
 
     public void draw(Placed card, ZoomedArrangement seen, Pen pen) {
         List<Lead> leads = card.box().cabling().ports();
         double unit = pen.view().unit();
-        double side = pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom());
+        boolean isLabelled = seen.arrangement().labelsPorts();
+        double side = (pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom())) * (isLabelled ? 1 : QUIET);
         for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
             Lead lead = leads.get(i);
-            List<Cable> cables = lead.cables();
             Token colour = states.of(lead).isOut() ? Token.FAILED_MARK
-                    : colours.ofAll(cables.stream().flatMap(cable -> cable.network().stream()).toList());
+                    : colours.ofLine(lead.networks());
             double y = (card.port(i).y() - card.bounds().y()) / unit;
             pen.fill(pen.width() - side / 2, y - side / 2, side, side, colour);
-            if (pen.view().isFull()) {
+            if (pen.view().isFull() && isLabelled) {
                 label(lead.label(card.id()), y, room(card), colour, pen);
             }
             seen.portLabels().ifPresent(labels -> pen.textEnd(pen.width() - 4, y + 3.3, labels.of(card, lead), Heading.DETAIL, colour, 0));

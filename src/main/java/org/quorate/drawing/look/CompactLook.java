@@ -10,6 +10,7 @@ import org.quorate.drawing.scene.Heading;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.scene.ZoomedArrangement;
+import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
@@ -30,6 +31,8 @@ import org.quorate.text.Ranges;
 
 /// Draws every box below the detailed level. The layout has left room for all that the picture's [Detail] shows, so no box chooses.
 public final class CompactLook implements Look {
+    private static final double LARGE_ICON = 18;
+
     private final Scene scene;
     private final Directory directory;
     private final BoxNames names;
@@ -63,6 +66,7 @@ public final class CompactLook implements Look {
             case VM -> {
                 role(placed).drawVm(pen);
                 icon(role(placed).vmIcon(), role(placed).ink(), placed, middle, pen);
+                shield(placed, seen, pen);
             }
             case GROUP, SERVICE -> service(placed, middle, pen);
             case STORAGE -> card(Icon.STORAGE, Token.STORAGE_K, placed, middle, pen);
@@ -70,7 +74,7 @@ public final class CompactLook implements Look {
             case PDU -> pdu(placed, middle, pen);
             case NETWORK -> {
                 pen.ground(Token.CANVAS);
-                pen.pill(Pixels.PADDING, middle - 4, Pixels.ICON, 8, 2, directory.colours().of(placed.id().element()));
+                NetworkLook.swatch(placed, new Rect(Pixels.PADDING, middle - 4, Pixels.ICON, 8), directory.colours(), pen);
             }
             case SWITCH, SITE_LINK, FENCE_DEVICE -> {
                 label(placed, seen, pen);
@@ -85,6 +89,17 @@ public final class CompactLook implements Look {
             }
         }
         write(placed, heading, middle, pen.width() - seen.portLabelWidth(placed), pen);
+        listPorts(placed, seen, pen);
+    }
+
+    private void listPorts(Placed card, ZoomedArrangement seen, Pen pen) {
+        List<Lead> ports = seen.listedPorts(card);
+        double bottom = pen.height() - (seen.changed().tagged().containsKey(card.id()) ? Pixels.TAG_ROW : 0) - Pixels.PADDING - 1.5;
+        for (int i = 0; i < ports.size(); i++) {
+            Token colour = directory.colours().ofAll(ports.get(i).networks());
+            double baseline = bottom - (ports.size() - 1 - i) * Summary.ROW;
+            pen.whole(Pixels.PADDING + 1, baseline, ports.get(i).label(card.id()), Heading.DETAIL, colour, pen.width());
+        }
     }
 
     /// Describes a stack or bundle card for a reader who does not see it.
@@ -95,17 +110,32 @@ public final class CompactLook implements Look {
     }
 
     private RoleLook role(Placed machine) {
-        return RoleLook.of(machine.box(), scene, directory);
+        return RoleLook.of(machine.box(), directory);
     }
 
     private void write(Placed placed, Heading heading, double middle, double right, Pen pen) {
         double baseline = middle + heading.font().size() * 0.34;
-        double remark = heading.remark().isEmpty() ? 0 : Heading.BEFORE_REMARK + pen.textWidth(heading.remark(), Heading.REMARK);
-        double room = placed.box().isOpenPlace() ? heading.nameWidth() : right - heading.right() - remark - heading.left();
-        Optional<String> name = pen.textWidth(heading.name(), heading.font()) <= room ? Optional.of(heading.name())
+        double room = placed.box().isOpenPlace() ? heading.nameWidth() : right - heading.right() - heading.afterName() - heading.left();
+        Optional<String> name = pen.textWidth(heading.name(), heading.font()) <= room + 0.01 ? Optional.of(heading.name())
                 : names.fitted(placed, heading.font(), room, pen);
         double end = pen.whole(heading.left(), baseline, name.orElse(""), heading.font(), Token.INK, right);
         pen.whole(end + Heading.BEFORE_REMARK, baseline, heading.remark(), Heading.REMARK, Token.MUTED, right);
+        boolean isMachine = placed.kind() == Kind.HOST || placed.kind() == Kind.VM;
+        Token ink = isMachine && !isAside(placed) ? role(placed).ink() : Token.MUTED;
+        pen.textEnd(right - heading.right(), baseline, heading.role(), Heading.REMARK, ink, end);
+        pen.whole(heading.roleLineLeft(), baseline + Heading.ROLE_LINE, heading.roleLine(), Heading.REMARK, ink, right);
+    }
+
+    private boolean isAside(Placed machine) {
+        return directory.fencedNode(machine.box()).filter(node -> directory.isStandby(node) || directory.isInMaintenance(node)).isPresent();
+    }
+
+    private void shield(Placed machine, ZoomedArrangement seen, Pen pen) {
+        Optional<Node> node = directory.fencedNode(machine.box()).filter(_ -> hasShields && seen.detail().hasShield(machine.kind()));
+        node.flatMap(present -> NodeShield.of(machine, present, scene.facts(), directory::fencing)).ifPresent(shield -> {
+            Rect area = NodeShield.smallArea(machine, seen).moved(-machine.bounds().x(), -machine.bounds().y()).scaled(pen.view().zoom());
+            shield.sign(area.x(), area.y(), area.width(), pen);
+        });
     }
 
     /// A promoted instance, or the box that hides one, has a crown in place of its icon.
@@ -131,15 +161,16 @@ public final class CompactLook implements Look {
     }
 
     private void host(Placed placed, ZoomedArrangement seen, double middle, Pen pen) {
-        Optional<Node> node = placed.id().element().flatMap(directory::node);
-        boolean isAside = node.filter(present -> directory.isStandby(present) || directory.isInMaintenance(present)).isPresent();
-        pen.ground(isAside ? Token.HOVER : Token.HOST, Token.HOST_LINE);
-        pen.icon(Pixels.PADDING, middle - 6, 12, role(placed).hostIcon(), role(placed).ink());
-        if (hasShields && !seen.detail().isOverview()) {
-            Rect area = NodeShield.smallArea(placed, seen).moved(-placed.bounds().x(), -placed.bounds().y()).scaled(pen.view().zoom());
-            node.flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
-                    .ifPresent(shield -> shield.sign(area.x(), area.y(), area.width(), pen));
+        RoleLook role = role(placed);
+        Heading heading = seen.heading(placed);
+        double header = heading.roleLine().isEmpty() ? Math.max(heading.height(), 2 * middle) - 1 : heading.height() - 1;
+        role.drawHost(pen.width() - seen.portLabelWidth(placed) - (seen.portLabels().isPresent() ? 2 : 0), header, isAside(placed), pen);
+        if (seen.detail().has(Detail.Extra.LARGE_NAMES)) {
+            pen.icon((heading.left() - LARGE_ICON) / 2 + 1, (header - LARGE_ICON) / 2, LARGE_ICON, role.hostIcon(), role.ink());
+        } else {
+            pen.icon(Pixels.PADDING, middle - 6, 12, role.hostIcon(), role.ink());
         }
+        shield(placed, seen, pen);
         if (seen.detail().has(Detail.Extra.FEEDS) && !seen.changed().tagged().containsKey(placed.id()) && !placed.isClosed()) {
             List<PowerSupply> supplies = scene.topology().find(placed.id().element(), Host.class).map(Host::supplies).orElse(List.of());
             for (int i = 0; i < supplies.size(); i++) {
@@ -149,10 +180,12 @@ public final class CompactLook implements Look {
         }
     }
 
-    /// In a VM or group, a service has no border, so that its row can be low.
+    /// In a VM or group, a service has no border, so that its row can be low. In a VM, it has the colour of the VM.
     private void service(Placed placed, double middle, Pen pen) {
         Kind around = scene.arrangement().find(placed.parent()).map(Placed::kind).orElse(Kind.HOST);
-        pen.ground(Token.SERVICE);
+        if (placed.kind() == Kind.GROUP || around != Kind.VM) {
+            pen.ground(Token.SERVICE);
+        }
         if (placed.kind() == Kind.GROUP || around == Kind.HOST || around == Kind.TRAY) {
             pen.border(around == Kind.TRAY ? Token.WARNING : Token.SERVICE_LINE);
         }
@@ -174,17 +207,18 @@ public final class CompactLook implements Look {
             pen.ground(Token.HOST);
             pen.dashedFrame(directory.colours().of(placed.id().element()), 1);
         } else {
-            pen.ground(Token.HOST, placed.kind() == Kind.SITE_LINK ? Token.SITE_LINE : device.isPresent() ? Token.TRUNK : Token.FENCE);
+            pen.ground(Token.HOST, placed.kind() == Kind.SITE_LINK ? Token.SITE_LINE : device.isPresent() ? Token.HOST_LINE : Token.FENCE);
         }
         List<String> rows = device.filter(_ -> seen.detail().has(Detail.Extra.SWITCH_ROWS))
                 .map(present -> NetworkBoxes.rows(present, scene.topology())).orElse(List.of());
         double baseline = (pen.height() - rows.size() * Pixels.SWITCH_ROW) / 2 + (rows.isEmpty() ? 3.3 : 2.5);
-        names.fitted(placed, Heading.NAME, pen.width() - 2 * Pixels.PADDING, pen)
-                .ifPresent(name -> pen.textMiddle(pen.width() / 2, baseline, name, Heading.NAME, Token.INK));
+        Font font = seen.heading(placed).font();
+        names.fitted(placed, font, pen.width() - 2 * Pixels.PADDING, pen)
+                .ifPresent(name -> pen.textMiddle(pen.width() / 2, baseline, name, font, Token.INK));
         List<ElementId> networks = device.map(Switch::networks).orElse(List.of());
         for (int i = 0; i < rows.size(); i++) {
             Token ink = i < networks.size() ? directory.colours().of(Optional.of(networks.get(i))) : Token.MUTED;
-            pen.textMiddle(pen.width() / 2, baseline + 1 + (i + 1) * Pixels.SWITCH_ROW, rows.get(i), Heading.DETAIL, ink);
+            pen.textMiddle(pen.width() / 2, baseline + font.size() - 9 + (i + 1) * Pixels.SWITCH_ROW, rows.get(i), Heading.DETAIL, ink);
         }
     }
 
@@ -196,7 +230,7 @@ public final class CompactLook implements Look {
             pen.whole(Summary.INSET, Summary.ROW - 1.5, rows.getFirst(), Heading.NAME, Token.INK, pen.width());
         }
         for (int i = 0; i < bundles.size(); i++) {
-            Token colour = directory.colours().ofAll(bundles.get(i).cables().stream().flatMap(cable -> cable.network().stream()).toList());
+            Token colour = directory.colours().ofAll(bundles.get(i).networks());
             double y = (card.port(i).y() - card.bounds().y()) / pen.view().unit();
             pen.fill(pen.width() - 2, y - 2, 4, 4, colour);
             pen.textEnd(pen.width() - 4, y + 3.4, rows.get(i), Heading.DETAIL, colour, 0);

@@ -12,6 +12,7 @@ import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Sizes;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 
@@ -37,16 +38,16 @@ public final class HostLook implements Look {
         ElementId id = placed.id().element().orElseThrow();
         Optional<Node> node = directory.node(id);
         boolean aside = node.filter(present -> directory.isStandby(present) || directory.isInMaintenance(present)).isPresent();
-        pen.ground(aside ? Token.HOVER : Token.HOST, Token.HOST_LINE);
         RoleLook role = new RoleLook(directory.role(id));
+        role.drawHost(pen.width() - placed.box().cabling().width(), Sizes.HOST_HEADER, aside, pen);
         pen.icon(11, 11, 22, role.hostIcon(), role.ink());
         double right = pen.width() - placed.box().cabling().width() - 6;
         double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
                 .map(found -> found.draw(pen)).orElse(right);
-        names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), shield - 4, pen);
+        names.write(placed, 40, 20, Font.text(14.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read
         double second = 35 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
-        pen.parts(40, second, second(id, node), Font.text(10.5, Weight.REGULAR), Token.MUTED, tag(node, right, pen));
+        pen.parts(40, second, second(id, node), Font.text(10.5, Weight.REGULAR), aside ? Token.MUTED : role.ink(), tag(node, right, pen));
         if (!placed.box().folded() && placed.box().hasFoot()) {
             portRow.draw(placed, pen);
         }

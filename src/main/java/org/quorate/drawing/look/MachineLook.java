@@ -22,7 +22,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 
-/// A virtual machine. Its ports are named on its card, and have no cables.
+/// A virtual machine. Its ports have no cables. Where ports are labelled, they are named on its card.
 public final class MachineLook implements Look {
 
     private static final double TEXT = 32;
@@ -46,7 +46,7 @@ public final class MachineLook implements Look {
     @Override
     public void draw(Placed placed, Pen pen) {
         ElementId id = placed.id().element().orElseThrow();
-        RoleLook look = RoleLook.of(placed.box(), scene, directory);
+        RoleLook look = RoleLook.of(placed.box(), directory);
         look.drawVm(pen);
         if (scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent()) {
             pen.border(Token.WARNING);
@@ -94,7 +94,7 @@ public final class MachineLook implements Look {
         }
         double beforeRole = pen.textEnd(right, middle + 4, role.term(), ROLE, look.ink(), x);
         if (beforeRole == right) {
-            beforeRole = pen.textEnd(right, middle + 4, word(role), ROLE, look.ink(), x);
+            beforeRole = pen.textEnd(right, middle + 4, Directory.shortTerm(role), ROLE, look.ink(), x);
         }
         Optional<String> resource = otherName(placed, role);
         List<String> parts = Stream.concat(resource.map("resource "::concat).stream(), directory.address(id).stream()).toList();
@@ -102,7 +102,8 @@ public final class MachineLook implements Look {
     }
 
     private List<Port> ports(ElementId id) {
-        return scene.topology().find(id, VirtualMachine.class).map(VirtualMachine::ports).orElse(List.of());
+        return scene.topology().find(id, VirtualMachine.class).filter(_ -> scene.arrangement().labelsPorts()).map(VirtualMachine::ports)
+                .orElse(List.of());
     }
 
     /// Names the network of each port, and counts those that do not fit.
@@ -152,15 +153,5 @@ public final class MachineLook implements Look {
             pen.icon(left, baseline - 0.87 * size, size, sign(box), Token.SVC);
             pen.whole(left + size + 1, baseline, count == 1 ? "" : "×" + count, font, Token.MUTED, right);
         }
-    }
-
-    static String word(MachineRole role) {
-        return switch (role) {
-            case MEMBER -> "member";
-            case REMOTE -> "remote";
-            case GUEST -> "guest";
-            case OPAQUE -> "managed";
-            case OUTSIDE -> "not managed";
-        };
     }
 }

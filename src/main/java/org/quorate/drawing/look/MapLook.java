@@ -49,7 +49,7 @@ public final class MapLook {
             case SITE -> Optional.of(Token.SITE);
             case RACK -> Optional.of(Token.RACK);
             case HOST -> Optional.of(Token.HOST);
-            case VM -> Optional.of(RoleLook.of(placed.box(), scene, directory).ink());
+            case VM -> Optional.of(RoleLook.of(placed.box(), directory).ink());
             case SWITCH, SITE_LINK -> Optional.of(Token.TRUNK);
             case NETWORK -> Optional.of(directory.colours().of(placed.id().element()));
             case STORAGE -> Optional.of(Token.STORAGE_K);
@@ -64,7 +64,7 @@ public final class MapLook {
         return switch (placed.kind()) {
             case SITE -> Optional.of(Token.SITE_LINE);
             case RACK -> Optional.of(Token.RACK_LINE);
-            case HOST -> Optional.of(RoleLook.of(placed.box(), scene, directory).ink());
+            case HOST -> Optional.of(RoleLook.of(placed.box(), directory).ink());
             case ROOT, VM, GROUP, SERVICE, SWITCH, SITE_LINK, NETWORK, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE ->
                     Optional.empty();
         };

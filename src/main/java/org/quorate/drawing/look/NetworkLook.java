@@ -12,6 +12,7 @@ import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box;
 import org.quorate.layout.NetworkBoxes;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
@@ -28,7 +29,7 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
     public void draw(Placed placed, Pen pen) {
         Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
         if (element instanceof Switch device) {
-            pen.ground(Token.HOST, Token.TRUNK);
+            pen.ground(Token.HOST, Token.HOST_LINE);
             nameWithIcon(placed, pen);
             rows(device, pen);
         } else if (element instanceof SiteLink link) {
@@ -64,7 +65,7 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
         for (int i = 0; i < rows.size(); i++) {
             double top = NetworkBoxes.SWITCH_HEADER + i * NetworkBoxes.SWITCH_ROW;
             double baseline = top + 8 + pen.view().text(10.5) * 0.36;
-            if (i < networks.size()) {
+            if (i < networks.size() && colours.areShown()) {
                 Token colour = colours.of(Optional.of(networks.get(i)));
                 pen.pill(INSET, top, pen.width() - 2 * INSET, 16, 4, Token.RACK);
                 centred(rows.get(i), baseline, Font.text(10.5, Weight.SEMI_BOLD), colour, pen);
@@ -89,9 +90,19 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
 
     private void listed(Placed placed, Network network, Pen pen) {
         pen.ground(Token.HOST, Token.SITE_LINE);
-        pen.pill(10, pen.height() / 2 - 4, 20, 8, 2, colours.of(placed.id().element()));
+        swatch(placed, new Rect(10, pen.height() / 2 - 4, 20, 8), colours, pen);
         double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
         double end = names.write(placed, NetworkBoxes.SWATCH, baseline, NAME, pen.right() - 2, pen);
         pen.whole(end + 10, baseline, network.subnet().orElse(""), DETAIL, Token.MUTED, pen.right() - 2);
+    }
+
+    /// Draws the colour of a network in the list, or an icon if the picture has no colours for networks.
+    static void swatch(Placed network, Rect area, NetworkColours colours, Pen pen) {
+        if (colours.areShown()) {
+            pen.pill(area.x(), area.y(), area.width(), area.height(), 2, colours.of(network.id().element()));
+        } else {
+            double side = Math.min(area.width(), 2 * area.height());
+            pen.icon(area.centerX() - side / 2, area.centerY() - side / 2, side, Icon.ADDRESS, Token.MUTED);
+        }
     }
 }

@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Font;
@@ -50,8 +51,8 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
 
     /// Returns the shield at a point of a card.
     public static Optional<NodeShield> at(double x, double y, Placed card, ZoomedArrangement seen, Facts facts) {
-        boolean isShown = seen.view().isFull() || card.kind() == Box.Kind.HOST && !seen.detail().isOverview();
-        if (!isShown || y > top(card) + (SIGN + 4) * seen.view().unit()) {
+        boolean isShown = seen.detail().hasShield(card.kind());
+        if (!isShown || y > top(card) + (SIGN + 6) * seen.view().unit()) {
             return Optional.empty();
         }
         return facts.nodes().all().stream()
@@ -66,10 +67,11 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         return new Group(card.id().part("shield"), String.join("\n", shield.description()), Group.Layer.LABELS, area(seen), List.of());
     }
 
-    /// Below the detailed level, the shield of a host is right of its mark.
+    /// Below the detailed level, the shield of a node is right of its mark.
     static Rect smallArea(Placed host, ZoomedArrangement seen) {
         double unit = seen.view().unit();
-        return seen.markArea(host).moved((Pixels.SLOT - 1) * unit, 0).grown(unit);
+        double growth = host.kind() == Box.Kind.HOST && seen.detail().has(Detail.Extra.LARGE_NAMES) ? 3 : 1;
+        return seen.markArea(host).moved((Pixels.ICON + growth) * unit, 0).grown(growth * unit);
     }
 
     private Rect area(ZoomedArrangement seen) {

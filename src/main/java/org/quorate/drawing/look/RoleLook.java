@@ -1,23 +1,18 @@
 package org.quorate.drawing.look;
 
+import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.scene.Directory;
-import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box;
-import org.quorate.model.ElementId;
-import org.quorate.model.Primitive;
 
 /// The colour, icon and border by which the roles of machines differ. Icon and border tell them apart without colour.
 public record RoleLook(MachineRole role) {
-    /// Returns the look of a host's or VM's box. A resource stands for a VM that the design does not list.
-    static RoleLook of(Box machine, Scene scene, Directory directory) {
-        ElementId id = machine.id().element().orElseThrow();
-        return new RoleLook(scene.topology().find(id, Primitive.class).filter(_ -> machine.kind() == Box.Kind.VM)
-                .map(primitive -> primitive.guestNode().isPresent() ? MachineRole.GUEST : MachineRole.OPAQUE)
-                .orElseGet(() -> directory.role(id)));
+    static RoleLook of(Box machine, Directory directory) {
+        return new RoleLook(directory.role(machine));
     }
 
     public Token ink() {
@@ -27,6 +22,28 @@ public record RoleLook(MachineRole role) {
             case GUEST -> Token.GUEST;
             case OPAQUE, OUTSIDE -> Token.OPAQUE;
         };
+    }
+
+    static boolean isFill(Ink ink) {
+        return Stream.of(MachineRole.values()).anyMatch(role -> new RoleLook(role).soft() == ink);
+    }
+
+    private Token soft() {
+        return switch (role) {
+            case MEMBER -> Token.MEMBER_SOFT;
+            case REMOTE -> Token.REMOTE_SOFT;
+            case GUEST -> Token.GUEST_SOFT;
+            case OPAQUE, OUTSIDE -> Token.OPAQUE_SOFT;
+        };
+    }
+
+    /// Draws the card of a host, whose header and border have the colour of its role.
+    ///
+    /// @param isAside whether its node is in standby or maintenance
+    void drawHost(double headerWidth, double headerHeight, boolean isAside, Pen pen) {
+        pen.ground(isAside ? Token.HOVER : Token.HOST);
+        pen.header(headerWidth, Math.min(headerHeight, pen.height()), isAside ? Token.FAILED : soft());
+        pen.border(role == MachineRole.OUTSIDE ? Token.HOST_LINE : ink());
     }
 
     Icon hostIcon() {
@@ -46,7 +63,7 @@ public record RoleLook(MachineRole role) {
     public void drawVm(Pen pen) {
         switch (role) {
             case MEMBER, REMOTE -> {
-                pen.ground(role == MachineRole.MEMBER ? Token.MEMBER_SOFT : Token.HOST);
+                pen.ground(soft());
                 pen.strongFrame(ink());
             }
             case GUEST -> pen.ground(Token.GUEST_SOFT, Token.GUEST);

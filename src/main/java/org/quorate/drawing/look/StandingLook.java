@@ -98,7 +98,7 @@ public final class StandingLook {
 
     /// A shape of something that is out of work.
     public static Shape faded(Shape shape, Rect box) {
-        return shape.inked(ink -> shape.isGroundOf(box) ? Token.FAILED : faded(ink, shape));
+        return shape.inked(ink -> shape.isGroundOf(box) || RoleLook.isFill(ink) ? Token.FAILED : faded(ink, shape));
     }
 
     private static Ink faded(Ink ink, Shape of) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Pixels;
@@ -14,6 +15,7 @@ import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Term;
@@ -26,6 +28,14 @@ final class Cards {
     private static final double BESIDE_NAME = 4;
     private static final double BEFORE_NAME = Pixels.PADDING + Pixels.SLOT;
     private static final double INNER_PADDING = 2;
+    /// With large names: the name of a host, the space before and after it, the height of its row, and the padding of its contents.
+    private static final Font LARGE_HOST_NAME = Font.text(13.5, Weight.SEMI_BOLD);
+    private static final double LARGE_BEFORE = 29;
+    private static final double LARGE_AFTER = 2 * Pixels.SLOT + 9;
+    private static final double LARGE_HOST_HEADER = 23;
+    private static final double LARGE_PADDING = 5;
+    /// What a row gains for a large name.
+    private static final double LARGE_ROW = 3;
     /// The contents of a box grow to at most this multiple of their least height.
     private static final double MOST_GROWTH = 1.4;
 
@@ -63,10 +73,47 @@ final class Cards {
     }
 
     Optional<MachineRole> role(Placed card) {
-        return card.id().element().filter(_ -> card.kind() == Kind.HOST).map(directory::role);
+        return card.id().element().filter(_ -> card.kind() == Kind.HOST).map(id -> directory.role(id));
     }
 
     Heading heading(Placed box) {
+        Heading plain = isLarge() ? large(box, small(box)) : small(box);
+        if (detail.has(Detail.Extra.OTHER_ROLES) && (box.kind() == Kind.STORAGE || box.kind() == Kind.QUORUM_DEVICE)) {
+            return plain.withRole(box.kind() == Kind.STORAGE ? "storage" : Directory.voteWords(directory.deviceVotes()));
+        }
+        boolean isMachine = box.kind() == Kind.HOST || (box.kind() == Kind.VM && changed.move(box.id()).isEmpty());
+        return isMachine && detail.statesVotes() ? withRole(box, plain) : plain;
+    }
+
+    private Heading withRole(Placed machine, Heading plain) {
+        Optional<Node> node = directory.fencedNode(machine.box());
+        if (machine.kind() == Kind.VM && node.isEmpty()) {
+            MachineRole role = directory.role(machine.box());
+            return detail.has(Detail.Extra.OTHER_ROLES) ? plain.withRole(isLarge() ? role.term() : Directory.shortTerm(role)) : plain;
+        }
+        // A VM that is a node has a shield, unless it is only one row.
+        Heading first = machine.kind() == Kind.HOST || machine.compact() ? plain
+                : new Heading(plain.name(), plain.font(), plain.remark(), plain.left(), 2 * Pixels.SLOT + 2, Pixels.HOST_HEADER + 1);
+        if (detail.has(Detail.Extra.VOTES) || machine.compact()) {
+            return first.withRole(node.map(directory::votes).map(Directory::voteWords).orElse(""));
+        }
+        return first.withRoleLine(directory.roleLine(machine.box(), detail.has(Detail.Extra.SHORT_ROLES)));
+    }
+
+    private boolean isLarge() {
+        return detail.has(Detail.Extra.LARGE_NAMES);
+    }
+
+    private static Heading large(Placed box, Heading small) {
+        return switch (box.kind()) {
+            case HOST -> new Heading(small.name(), LARGE_HOST_NAME, small.remark(), LARGE_BEFORE, LARGE_AFTER, LARGE_HOST_HEADER);
+            case ROOT, NOTE, TRAY, FENCE_STRIP, FENCE_DEVICE -> small;
+            case SITE, RACK, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, NETWORK, SWITCH, SITE_LINK -> new Heading(small.name(),
+                    small.font().withSize(Heading.LARGE), small.remark(), small.left() + 1, small.right(), small.height() + LARGE_ROW);
+        };
+    }
+
+    private Heading small(Placed box) {
         String name = name(box.box());
         return switch (box.kind()) {
             case SITE, RACK -> {
@@ -75,7 +122,8 @@ final class Cards {
                 yield new Heading(name, isNarrow ? Heading.NAME : PLACE_NAME, counted(box), left, isNarrow ? 2 : Pixels.SLOT + 2,
                         Pixels.TITLE);
             }
-            case HOST -> new Heading(name, HOST_NAME, counted(box), BEFORE_NAME + 1, (detail.isOverview() ? 1 : 2) * Pixels.SLOT + 2,
+            case HOST -> new Heading(name, HOST_NAME, counted(box), BEFORE_NAME + 1, (detail.hasShield(Kind.HOST) ? 2 : 1) * Pixels.SLOT
+                    + 2,
                     Pixels.HOST_HEADER);
             case VM, GROUP, SERVICE -> changed.move(box.id())
                     .map(move -> new Heading(move.caption(name), Heading.NAME, firstService(box), BESIDE_NAME, Pixels.SLOT + 1,
@@ -130,17 +178,31 @@ final class Cards {
         double padding = padding(box);
         double tag = Optional.ofNullable(changed.tagged().get(box.id()))
                 .map(words -> Heading.width(words, Heading.NAME) + 2 * BEFORE_NAME).orElse(0.0);
-        double width = Math.max(Math.max(heading.width(), tag), inside.map(block -> block.width() + 2 * padding).orElse(0.0));
+        double labels = listedPorts(box).stream().mapToDouble(port -> Heading.width(port.label(box.id()), Heading.DETAIL) + 2 * BESIDE_NAME)
+                .max().orElse(0);
+        double width = Math.max(Math.max(heading.width(), Math.max(tag, labels)), inside.map(block -> block.width() + 2 * padding).orElse(
+                0.0));
         return Block.of(box, width, heading.height() + inside.map(block -> block.height() + padding).orElse(0.0) + foot(box));
     }
 
-    private static double padding(Placed box) {
-        return box.kind() == Kind.HOST ? Pixels.PADDING : box.kind() == Kind.TRAY ? 0 : INNER_PADDING;
+    private double padding(Placed box) {
+        if (box.kind() == Kind.HOST) {
+            return isLarge() ? LARGE_PADDING : Pixels.PADDING;
+        }
+        return box.kind() == Kind.TRAY ? 0 : isLarge() ? Pixels.PADDING : INNER_PADDING;
+    }
+
+    /// Returns the ports whose labels a card lists. The cables themselves end on a bundle card.
+    List<Lead> listedPorts(Placed card) {
+        boolean isListed = detail.has(Detail.Extra.PORT_ROWS) && card.kind() != Kind.SITE && card.kind() != Kind.RACK;
+        return arrangement.find(card.id()).filter(_ -> isListed).map(whole -> whole.box().cabling().ports()).orElse(List.of());
     }
 
     private double foot(Placed box) {
-        if (changed.tagged().containsKey(box.id())) {
-            return Pixels.TAG_ROW;
+        double tag = changed.tagged().containsKey(box.id()) ? Pixels.TAG_ROW : 0;
+        int ports = listedPorts(box).size();
+        if (tag > 0 || ports > 0) {
+            return tag + (ports == 0 ? 0 : ports * Summary.ROW + 2);
         }
         return detail.has(Detail.Extra.FEEDS) && box.box().hasFoot() ? Pixels.FEEDS - Pixels.PADDING : 0;
     }
@@ -161,7 +223,7 @@ final class Cards {
         for (Placed seat : changed.departedFrom(box.id())) {
             staying.add(Block.of(seat, row(name(seat.box()), Heading.DETAIL, "").width(), Pixels.ROW));
         }
-        double gap = box.kind() == Kind.HOST ? 2 : 1;
+        double gap = box.kind() != Kind.HOST ? 1 : isLarge() ? LARGE_PADDING - 1 : 2;
         if (!staying.isEmpty()) {
             rows.addFirst(Slices.inColumns(staying, (_, _, isRow) -> isRow ? 2 : gap));
         }
@@ -182,7 +244,7 @@ final class Cards {
             double padding = padding(box);
             double least = heading(original).height();
             double room = at.height() - least - padding - foot(box);
-            double header = least + Math.clamp((room - block.height()) / 3, 0, Pixels.PADDING);
+            double header = least + Math.clamp((room - block.height()) / 3, 0, box.kind() == Kind.HOST ? padding : Pixels.PADDING);
             double height = Math.min(room - (header - least), block.height() * (box.kind() == Kind.HOST ? MOST_GROWTH : 2));
             block.fill(new Rect(at.x() + padding, at.y() + header, at.width() - ports - 2 * padding, height), boxes);
         });

@@ -49,11 +49,12 @@ public final class Directory {
     private final Map<String, Set<String>> tags = new HashMap<>();
 
     public Directory(Facts facts) {
-        this(facts, facts.topology());
+        this(facts, facts.topology(), false);
     }
 
     /// @param drawn has the objects of all boxes, in a comparison also the removed ones
-    public Directory(Facts facts, Topology drawn) {
+    /// @param coloursNetworks whether each network has its colour
+    public Directory(Facts facts, Topology drawn, boolean coloursNetworks) {
         this.drawn = drawn;
         this.facts = facts;
         this.topology = facts.topology();
@@ -66,7 +67,7 @@ public final class Directory {
                 .forEach(resource -> tickets.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(constraint.ticket())));
         topology.all(Tag.class).forEach(tag -> tag.references().forEach(name -> tags.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(tag.name())));
         rings = rings(topology);
-        colours = new NetworkColours(topology);
+        colours = new NetworkColours(topology, coloursNetworks);
     }
 
     /// How a cluster node or remote node is fenced.
@@ -119,6 +120,36 @@ public final class Directory {
         }).orElseGet(() -> facts.nodes().role(machineOrNode));
     }
 
+    /// The role of a host's or VM's box. A resource stands for a VM that the design does not list.
+    public MachineRole role(Box machine) {
+        ElementId id = machine.id().element().orElseThrow();
+        return drawn.find(id, Primitive.class).filter(_ -> machine.kind() == Kind.VM)
+                .map(primitive -> primitive.guestNode().isPresent() ? MachineRole.GUEST : MachineRole.OPAQUE).orElseGet(() -> role(id));
+    }
+
+    /// The cluster node or remote node that a box shows.
+    public Optional<Node> fencedNode(Box machine) {
+        return machine.id().element().flatMap(this::node).filter(node -> node.kind() != Node.Kind.GUEST);
+    }
+
+    /// Returns the line below the name of a host: "cluster node · 1 vote", or in short "member · 1 vote".
+    String roleLine(Box machine, boolean isShort) {
+        MachineRole role = role(machine);
+        return fencedNode(machine).map(node -> (isShort ? shortTerm(role) : role.term()) + " · " + voteWords(votes(node)))
+                .orElse("not in the cluster");
+    }
+
+    /// Returns a role in one or two words, for a box that has no room for its term.
+    public static String shortTerm(MachineRole role) {
+        return switch (role) {
+            case MEMBER -> "member";
+            case REMOTE -> "remote";
+            case GUEST -> "guest";
+            case OPAQUE -> "managed";
+            case OUTSIDE -> "not managed";
+        };
+    }
+
     /// The resource that starts a virtual machine, or connects to it; the primitive itself where no machine is known.
     public Optional<Primitive> maker(ElementId machine) {
         return Optional.ofNullable(makers.get(machine)).or(() -> topology.find(machine, Primitive.class));
@@ -140,6 +171,10 @@ public final class Directory {
 
     public boolean isConfined(String resource) {
         return confined.contains(resource);
+    }
+
+    public int deviceVotes() {
+        return facts.votes().device();
     }
 
     public int votes(Node node) {

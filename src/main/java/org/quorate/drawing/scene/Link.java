@@ -33,6 +33,11 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
         this(id, kind, caption, ends, states, route, start, end, label, false, kind.token(), List.of(), CableState.NORMAL, kind);
     }
 
+    /// Whether it shows a cable that is missing, has failed or differs. No overlay dims it.
+    public boolean isFault() {
+        return kind == LinkKind.OPEN_PORT || state != CableState.NORMAL;
+    }
+
     public Link withRoute(List<Point> other) {
         return new Link(id, kind, caption, ends, states, other, start, end, label, faint, ink, gaps, state, look);
     }

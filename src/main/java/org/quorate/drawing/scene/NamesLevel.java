@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.drawing.shape.Level;
+import java.util.function.Function;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
@@ -34,6 +34,8 @@ final class NamesLevel {
     private static final double LIST_GROWTH = 4.5;
     private static final double TRAY_GROWTH = 9;
     private static final double CLEARANCE = 3;
+    /// From this zoom on, names fit without that growth.
+    private static final double ROOMY_ZOOM = 0.52;
     /// The height of the name of a site or rack that neither its contents nor a line can reach, in world units.
     private static final double TITLE_HEIGHT = Sizes.HEADER + 4;
     /// The least distance between port labels, and between the rows of a switch, in pixels.
@@ -42,12 +44,14 @@ final class NamesLevel {
     private final Arrangement arrangement;
     private final Topology topology;
     private final Map<BoxId, Rect> enlarged = new HashMap<>();
-    private final Map<Detail.Extra, Double> extrasFrom = new EnumMap<>(Detail.Extra.class);
-    private double leastZoom = LEAST_ZOOM;
+    private final List<Placed> boxes;
+    private final Function<Detail, Cards> cards;
+    private final Map<Detail, Needs> needs = new HashMap<>();
 
     private record Segment(CableLine line, Rect part) {}
 
-    NamesLevel(Arrangement arrangement, Topology topology, Cards cards, List<CableLine> cables) {
+    NamesLevel(Arrangement arrangement, Topology topology, Function<Detail, Cards> cards, List<CableLine> cables) {
+        this.cards = cards;
         this.arrangement = arrangement;
         this.topology = topology;
         List<Segment> segments = new ArrayList<>();
@@ -56,59 +60,105 @@ final class NamesLevel {
                 LineParts.parts(line.points()).forEach(part -> segments.add(new Segment(line, part)));
             }
         }
-        for (Placed box : CableRouter.obstacles(List.copyOf(arrangement.boxes()))) {
-            if (box.box().isOpenPlace()) {
-                double width = Math.min(Sizes.TITLE, box.bounds().width());
-                leastZoom = Math.max(leastZoom, Math.max(cards.heading(box).width() / width, (Pixels.TITLE - 1) / TITLE_HEIGHT));
-            } else if (box.kind() != Kind.NOTE) {
+        boxes = CableRouter.obstacles(List.copyOf(arrangement.boxes())).stream().filter(box -> box.kind() != Kind.NOTE).toList();
+        for (Placed box : boxes) {
+            if (!box.box().isOpenPlace()) {
                 enlarged.put(box.id(), enlarged(box, segments));
-                measure(enlarged(box), cards.block(box));
             }
         }
     }
 
-    /// Returns what a picture shows at a zoom. Empty if a name has no room.
+    /// Returns what a picture shows at a zoom. Empty if a name has no room. Where ports are labelled, their labels come before roles.
     Optional<Detail> at(double zoom) {
-        if (zoom < leastZoom) {
-            return Optional.empty();
+        List<Detail> fitting = new ArrayList<>();
+        for (Detail form : Detail.NAMES.reversed()) {
+            Needs need = needs.computeIfAbsent(form, Needs::new);
+            if (zoom >= need.leastZoom) {
+                fitting.addFirst(need.at(zoom));
+            } else if (fitting.isEmpty()) {
+                return Optional.empty();
+            }
         }
-        Set<Detail.Extra> extras = EnumSet.allOf(Detail.Extra.class);
-        extras.removeIf(extra -> zoom < extrasFrom.getOrDefault(extra, 0.0));
-        return Optional.of(new Detail(Level.NAMES, Detail.Depth.SERVICES, Detail.Changes.EXPLAINED, extras));
+        for (Detail.Extra labels : List.of(Detail.Extra.PORT_NETWORKS, Detail.Extra.PORT_SWITCHES)) {
+            Optional<Detail> labelled = fitting.stream().filter(detail -> detail.has(labels)).findFirst();
+            if (labelled.isPresent()) {
+                return labelled;
+            }
+        }
+        return fitting.stream().findFirst();
     }
 
-    /// Low and narrow boxes grow into the gaps around them, so that they keep their names.
-    Placed enlarged(Placed box) {
+    /// Low and narrow boxes grow into the gaps around them, so that they keep their names, and switches their networks.
+    Placed shown(Placed box, double zoom) {
+        return zoom < ROOMY_ZOOM || arrangement.labelsPorts() || box.kind() == Kind.TRAY ? enlarged(box) : box;
+    }
+
+    private Placed enlarged(Placed box) {
         Rect bounds = enlarged.get(box.id());
         return bounds == null ? box : box.at(bounds);
     }
 
-    private void measure(Placed box, Block least) {
-        Rect room = box.bounds();
-        // A PDU has no border, so it can be lower than other rows.
-        double height = box.kind() == Kind.PDU ? least.height() - 2 : least.height();
-        leastZoom = Math.max(leastZoom, Math.max(least.width() / room.width(), height / room.height()));
-        if (box.box().hasFoot()) {
-            require(Detail.Extra.FEEDS, (least.height() + Pixels.FEEDS - Pixels.PADDING) / room.height());
-        }
-        List<Lead> ports = box.box().cabling().ports();
-        if (!ports.isEmpty()) {
-            double pitch = ports.size() == 1 ? room.height() : box.port(1).y() - box.port(0).y();
-            for (Detail.Extra extra : List.of(Detail.Extra.PORT_SWITCHES, Detail.Extra.PORT_NETWORKS)) {
-                double labels = new PortLabels(extra == Detail.Extra.PORT_NETWORKS).width(box);
-                require(extra, Math.max(LEAST_PITCH / pitch, (least.width() + labels) / room.width()));
+    /// The least zooms of one form of the level, and of its further texts.
+    private final class Needs {
+        private final Detail form;
+        private final Map<Detail.Extra, Double> extrasFrom = new EnumMap<>(Detail.Extra.class);
+        private double leastZoom = LEAST_ZOOM;
+
+        Needs(Detail form) {
+            this.form = form;
+            Cards sizes = cards.apply(form);
+            for (Placed box : boxes) {
+                Heading heading = sizes.heading(box);
+                if (box.box().isOpenPlace()) {
+                    double width = Math.min(Sizes.TITLE, box.bounds().width());
+                    leastZoom = Math.max(leastZoom, Math.max(heading.width() / width, (heading.height() - 1) / TITLE_HEIGHT));
+                } else {
+                    measure(shown(box, form.has(Detail.Extra.LARGE_NAMES) ? 1 : 0), sizes.block(box));
+                    measureRows(shown(box, 1), sizes.block(box));
+                }
             }
         }
-        topology.find(box.id().element(), Switch.class).ifPresent(device -> {
-            List<String> rows = NetworkBoxes.rows(device, topology);
-            double widest = rows.stream().mapToDouble(row -> Heading.width(row, Heading.DETAIL)).max().orElse(0) + 2 * Pixels.PADDING;
-            require(Detail.Extra.SWITCH_ROWS,
-                    Math.max(widest / room.width(), (least.height() + rows.size() * Pixels.SWITCH_ROW + 1) / room.height()));
-        });
-    }
 
-    private void require(Detail.Extra extra, double zoom) {
-        extrasFrom.merge(extra, zoom, Math::max);
+        Detail at(double zoom) {
+            Set<Detail.Extra> extras = arrangement.labelsPorts()
+                    ? EnumSet.of(Detail.Extra.PORT_NETWORKS, Detail.Extra.PORT_SWITCHES, Detail.Extra.FEEDS, Detail.Extra.SWITCH_ROWS)
+                    : EnumSet.of(Detail.Extra.SWITCH_ROWS);
+            extras.removeIf(extra -> zoom < extrasFrom.getOrDefault(extra, 0.0));
+            extras.addAll(form.extras());
+            return Detail.names(extras);
+        }
+
+        private void measure(Placed box, Block least) {
+            Rect room = box.bounds();
+            // A PDU has no border, so it can be lower than other rows.
+            double height = box.kind() == Kind.PDU ? least.height() - 2 : least.height();
+            leastZoom = Math.max(leastZoom, Math.max(least.width() / room.width(), height / room.height()));
+            if (box.box().hasFoot()) {
+                require(Detail.Extra.FEEDS, (least.height() + Pixels.FEEDS - Pixels.PADDING) / room.height());
+            }
+            List<Lead> ports = box.box().cabling().ports();
+            if (!ports.isEmpty() && arrangement.labelsPorts()) {
+                double pitch = ports.size() == 1 ? room.height() : box.port(1).y() - box.port(0).y();
+                for (Detail.Extra extra : List.of(Detail.Extra.PORT_SWITCHES, Detail.Extra.PORT_NETWORKS)) {
+                    double labels = new PortLabels(extra == Detail.Extra.PORT_NETWORKS).width(box);
+                    require(extra, Math.max(LEAST_PITCH / pitch, (least.width() + labels) / room.width()));
+                }
+            }
+        }
+
+        private void measureRows(Placed box, Block least) {
+            Rect room = box.bounds();
+            topology.find(box.id().element(), Switch.class).ifPresent(device -> {
+                List<String> rows = NetworkBoxes.rows(device, topology);
+                double widest = rows.stream().mapToDouble(row -> Heading.width(row, Heading.DETAIL)).max().orElse(0) + 2 * Pixels.PADDING;
+                require(Detail.Extra.SWITCH_ROWS,
+                        Math.max(widest / room.width(), (least.height() + rows.size() * Pixels.SWITCH_ROW + 1) / room.height()));
+            });
+        }
+
+        private void require(Detail.Extra extra, double zoom) {
+            extrasFrom.merge(extra, zoom, Math::max);
+        }
     }
 
     private Rect enlarged(Placed box, List<Segment> segments) {

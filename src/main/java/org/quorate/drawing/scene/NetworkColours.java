@@ -12,6 +12,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Topology;
 
 /// Gives each network a colour: the usual one for its purpose if that is free, else another. From the ninth network on, colours repeat.
+/// A picture without port labels has none of these colours.
 public final class NetworkColours {
 
     private static final List<Token> ALL = List.of(Token.NET_BLUE, Token.NET_VIOLET, Token.NET_TEAL, Token.NET_ORANGE, Token.NET_BROWN,
@@ -19,7 +20,14 @@ public final class NetworkColours {
 
     private final Map<ElementId, Token> colours = new HashMap<>();
 
+    private final boolean areShown;
+
     public NetworkColours(Topology topology) {
+        this(topology, true);
+    }
+
+    NetworkColours(Topology topology, boolean areShown) {
+        this.areShown = areShown;
         List<Token> unused = new ArrayList<>(ALL);
         List<Network> networks = NetworkBoxes.inOrder(topology);
         for (Network network : networks) {
@@ -46,7 +54,16 @@ public final class NetworkColours {
 
     /// Returns a neutral colour for no network.
     public Token of(Optional<ElementId> network) {
-        return network.map(colours::get).orElse(Token.TRUNK);
+        return areShown ? network.map(colours::get).orElse(Token.TRUNK) : Token.MUTED;
+    }
+
+    public boolean areShown() {
+        return areShown;
+    }
+
+    /// Returns the colour of a line or port that carries some networks.
+    public Token ofLine(List<ElementId> networks) {
+        return areShown ? ofAll(networks) : Token.CABLE;
     }
 
     /// Returns the colour that some networks have in common, or else a neutral one.

@@ -85,6 +85,16 @@ public final class Scene {
         return new Scene(design, facts, Packing.arrange(containment, design.diagram()), List.of());
     }
 
+    /// The same with the labels of ports and the colours of networks. This comes before a what-if step.
+    public Scene withPortLabels() {
+        return new Scene(design, facts, whole.withPortLabels(design.diagram(), false), marked, asked);
+    }
+
+    /// The same for the Network overlay, which rather counts VMs and services than omits a label.
+    public Scene withPortsFirst() {
+        return new Scene(design, facts, whole.withPortLabels(design.diagram(), true), marked, asked);
+    }
+
     /// The same with each resource on the node that it has at a what-if step.
     public Scene at(Snapshot step) {
         return new Scene(design, facts, whole.at(step), List.of());

@@ -21,6 +21,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.layout.cables.CableLine;
+import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
 import org.quorate.simulate.whatif.playback.Snapshot;
@@ -54,12 +55,22 @@ public final class ZoomedArrangement {
 
     /// As it is at 100 %.
     public static ZoomedArrangement of(Arrangement arrangement, Topology topology, Facts facts) {
-        return new ZoomedArrangement(new Zooms(arrangement, topology, facts, ChangedBoxes.NONE, new RoutedCables(arrangement)), View.at(1));
+        return new ZoomedArrangement(new Zooms(arrangement, topology, facts, ChangedBoxes.NONE, new RoutedCables(arrangement), false), View
+                .at(1));
     }
 
     /// A later arrangement at 100 %, which keeps the lines of this one if its boxes and cables are the same.
     public ZoomedArrangement next(Arrangement changed, Topology topology, Facts facts) {
-        return new ZoomedArrangement(new Zooms(changed, topology, facts, ChangedBoxes.NONE, zooms.cables().next(changed)), View.at(1));
+        return new ZoomedArrangement(new Zooms(changed, topology, facts, ChangedBoxes.NONE, zooms.cables().next(changed), false), View.at(
+                1));
+    }
+
+    /// The same at 100 %, with room for the labels of ports.
+    ///
+    /// @param diagram the one from which the arrangement was made
+    /// @param isOverlay whether they are for the Network overlay, in which they come before the names of VMs and services
+    public ZoomedArrangement withPortLabels(Diagram diagram, boolean isOverlay) {
+        return new ZoomedArrangement(zooms.labelled(diagram, isOverlay), View.at(1));
     }
 
     /// The same at 100 %, with each resource on the node that it has at a what-if step.
@@ -136,6 +147,11 @@ public final class ZoomedArrangement {
                 ? Optional.of(new PortLabels(detail.has(Detail.Extra.PORT_NETWORKS))) : Optional.empty();
     }
 
+    /// Returns the ports whose labels a card of an overview lists at its foot.
+    public List<Lead> listedPorts(Placed card) {
+        return cards().listedPorts(card);
+    }
+
     /// Returns the width of the port labels of a card below the detailed level, in pixels.
     public double portLabelWidth(Placed card) {
         return portLabels().map(labels -> labels.width(card)).orElse(0.0);
@@ -160,11 +176,16 @@ public final class ZoomedArrangement {
     /// Returns the distance from the top of a box to the middle of its name below the detailed level, in pixels.
     public double headingMiddle(Placed box) {
         double height = box.bounds().height() * view.zoom();
-        double least = heading(box).height();
+        Heading heading = heading(box);
+        double least = heading.height();
+        if (!heading.roleLine().isEmpty()) {
+            return (least - Heading.ROLE_LINE) / 2;
+        }
         if (box.box().isOpenPlace()) {
             return (detail.isOverview() ? least : Math.max(least - 1, Math.min(Sizes.HEADER * view.zoom(), Pixels.ROOMY))) / 2 + 0.5;
         }
         double free = changed().tagged().containsKey(box.id()) ? height - Pixels.TAG_ROW : height;
+        free -= listedPorts(box).size() * Summary.ROW;
         for (Placed child : contents(box)) {
             free = Math.min(free, (child.bounds().y() - box.bounds().y()) * view.zoom() + 1);
         }
@@ -194,7 +215,7 @@ public final class ZoomedArrangement {
     private List<Placed> contents(Placed parent) {
         if (parent.box().isOpenPlace()) {
             return overview.map(layout -> layout.children(parent.id())).orElseGet(() -> laid.computeIfAbsent(parent.id(),
-                    id -> arrangement.children(id).stream().map(zooms.names()::enlarged).toList()));
+                    id -> arrangement.children(id).stream().map(box -> zooms.names().shown(box, view.zoom())).toList()));
         }
         if (parent.compact() || (parent.box().children().isEmpty() && changed().departedFrom(parent.id()).isEmpty())) {
             return List.of();

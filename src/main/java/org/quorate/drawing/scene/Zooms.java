@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Arrangement;
+import org.quorate.layout.LabelledLayout;
+import org.quorate.model.Diagram;
 import org.quorate.model.Topology;
 
 /// Chooses the [Detail] of one arrangement for each zoom, and holds what all zooms share.
@@ -25,6 +28,8 @@ final class Zooms {
     private final Facts facts;
     private final ChangedBoxes changed;
     private final RoutedCables cables;
+    /// Whether the labels of ports come before the names of VMs and services.
+    private final boolean putsPortsFirst;
     private final Map<ShownDevices, Zooms> variants = new HashMap<>();
     private final Map<Detail, Cards> cards = new HashMap<>();
     private final Map<List<Object>, OverviewPlan> plans = new HashMap<>();
@@ -32,7 +37,8 @@ final class Zooms {
     private @Nullable Directory directory;
     private @Nullable NamesLevel names;
 
-    Zooms(Arrangement arrangement, Topology topology, Facts facts, ChangedBoxes changed, RoutedCables cables) {
+    Zooms(Arrangement arrangement, Topology topology, Facts facts, ChangedBoxes changed, RoutedCables cables, boolean putsPortsFirst) {
+        this.putsPortsFirst = putsPortsFirst;
         this.arrangement = arrangement;
         this.topology = topology;
         this.facts = facts;
@@ -59,12 +65,17 @@ final class Zooms {
         }
         return variants.computeIfAbsent(devices, _ -> {
             Arrangement shown = devices.filter(arrangement);
-            return shown == arrangement ? this : new Zooms(shown, topology, facts, changed, cables);
+            return shown == arrangement ? this : new Zooms(shown, topology, facts, changed, cables, putsPortsFirst);
         });
     }
 
     Zooms with(Arrangement other, ChangedBoxes otherChanges) {
-        return new Zooms(other, topology, facts, otherChanges, other == arrangement ? cables : cables.next(other));
+        return new Zooms(other, topology, facts, otherChanges, other == arrangement ? cables : cables.next(other), putsPortsFirst);
+    }
+
+    Zooms labelled(Diagram diagram, boolean isOverlay) {
+        Arrangement wide = LabelledLayout.of(arrangement, diagram, topology);
+        return new Zooms(wide, topology, facts, changed, cables.next(wide), isOverlay);
     }
 
     /// Returns what a view shows if all names have room at the positions of the detailed level.
@@ -72,21 +83,27 @@ final class Zooms {
         if (view.isFull()) {
             return Optional.of(Detail.DETAILED);
         }
-        return view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty() : names().at(view.zoom());
+        Optional<Detail> fitting = view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty() : names().at(view.zoom());
+        Predicate<Detail> hasSubject = arrangement.labelsPorts()
+                ? detail -> detail.has(Detail.Extra.PORT_SWITCHES) || detail.has(Detail.Extra.PORT_ROWS) : Detail::statesVotes;
+        // An overview that has the votes, or the labels of the ports, is better than positions without them.
+        return fitting.filter(detail -> hasSubject.test(detail) || !hasSubject.test(plan(view).cards().detail()));
     }
 
     /// Returns the overview with the most names that fits a view. If none does, it is the one that needs the least zoom.
     synchronized OverviewPlan plan(View view) {
+        for (Detail detail : withExtras(view)) {
+            OverviewPlan plan = plan(detail, view);
+            if (plan.leastZoom(view.shape()) <= view.zoom()) {
+                return plan;
+            }
+        }
         List<OverviewPlan> tried = new ArrayList<>();
         for (Detail detail : Detail.OVERVIEWS) {
             if (detail.changes() != Detail.Changes.EXPLAINED && changed.named().isEmpty()) {
                 continue;
             }
-            OverviewPlan plan = plan(detail, false);
-            tried.add(plan);
-            if (plan.leastZoom(view.shape()) > view.zoom() && plan.isTallerThan(view.shape())) {
-                tried.add(plan(detail, true));
-            }
+            tried.add(plan(detail, view));
             if (tried.getLast().leastZoom(view.shape()) <= view.zoom()) {
                 return tried.getLast();
             }
@@ -94,9 +111,31 @@ final class Zooms {
         return Collections.min(tried, Comparator.comparingDouble(plan -> plan.leastZoom(view.shape())));
     }
 
+    /// Returns the overviews with further texts that may fit. A large design has no room for any, and is spared their plans.
+    private List<Detail> withExtras(View view) {
+        List<Detail> details = new ArrayList<>();
+        if (arrangement.labelsPorts()) {
+            details.addAll(putsPortsFirst ? Detail.LISTING_PORTS : List.of(Detail.LISTING_PORTS.getFirst()));
+            details.add(Detail.LABELLED_BUNDLES);
+        }
+        details.addAll(Detail.STATING_VOTES);
+        details.removeIf(detail -> plan(detail.withoutExtras(), view).leastZoom(view.shape()) > view.zoom());
+        return details;
+    }
+
+    /// Returns the usual plan if it fits, and else the one that needs the least zoom.
+    private OverviewPlan plan(Detail detail, View view) {
+        OverviewPlan usual = plan(detail, false);
+        if (usual.leastZoom(view.shape()) <= view.zoom() || !usual.isTallerThan(view.shape())) {
+            return usual;
+        }
+        OverviewPlan low = plan(detail, true);
+        return low.leastZoom(view.shape()) < usual.leastZoom(view.shape()) ? low : usual;
+    }
+
     synchronized Directory directory() {
         if (directory == null) {
-            directory = new Directory(facts, topology);
+            directory = new Directory(facts, topology, arrangement.labelsPorts());
         }
         return directory;
     }
@@ -107,7 +146,7 @@ final class Zooms {
 
     synchronized NamesLevel names() {
         if (names == null) {
-            names = new NamesLevel(arrangement, topology, cards(Detail.NAMES), cables.lines());
+            names = new NamesLevel(arrangement, topology, this::cards, cables.lines());
         }
         return names;
     }

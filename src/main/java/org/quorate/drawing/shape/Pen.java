@@ -15,6 +15,9 @@ public final class Pen {
     /// letters that a name keeps when it is cut
     private static final int LEAST_LETTERS = 10;
     private static final double RADIUS = 6;
+    /// below the detailed level: the radius in pixels, and the zoom from which corners are round
+    private static final double SMALL_RADIUS = 4;
+    private static final double LEAST_ROUND = 0.4;
     private static final Dash DASH = new Dash(5, 4);
 
     private final View view;
@@ -78,7 +81,7 @@ public final class Pen {
 
     /// A border of two pixels around the whole box.
     public void strongFrame(Ink ink) {
-        shapes.add(new Shape.Frame(box.grown(outside(2) / view.zoom()), ink, 2, radius()));
+        shapes.add(new Shape.Frame(box.grown(outside(2) / view.zoom()), ink, 2, radius() * unit));
     }
 
     /// How many pixels of a border lie outside: a low box needs its inside for its text.
@@ -110,16 +113,24 @@ public final class Pen {
     }
 
     public void ground(Ink ground) {
-        shapes.add(new Shape.Fill(box, ground, radius()));
+        shapes.add(new Shape.Fill(box, ground, radius() * unit));
+    }
+
+    /// Fills the top of the box from its left edge. Only the upper corners are round.
+    public void header(double width, double height, Ink ink) {
+        pill(0, 0, width, height, radius(), ink);
+        if (radius() > 0 && height < height()) {
+            fill(0, height - radius(), width, radius(), ink);
+        }
     }
 
     public void border(Ink border) {
-        shapes.add(new Shape.Frame(box, border, 1, radius()));
+        shapes.add(new Shape.Frame(box, border, 1, radius() * unit));
     }
 
     /// From afar, boxes are many and square corners are quicker to paint.
     public double radius() {
-        return view.isFull() ? RADIUS : 0;
+        return view.isFull() ? RADIUS : view.zoom() >= LEAST_ROUND ? SMALL_RADIUS : 0;
     }
 
     public void brackets(Ink ink, double arm, double px) {
@@ -217,7 +228,7 @@ public final class Pen {
 
     /// An outlined square (or oblong) with a sign in it.
     public void outlined(double x, double y, double width, double height, Ink line, String sign, double size, Ink ink) {
-        shapes.add(new Shape.Frame(at(x, y, width, height), line, 1, radius() / 2));
+        shapes.add(new Shape.Frame(at(x, y, width, height), line, 1, radius() / 2 * unit));
         sign(x, y, width, height, sign, size, ink);
     }
 

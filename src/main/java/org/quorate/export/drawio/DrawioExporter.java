@@ -32,7 +32,7 @@ public final class DrawioExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        Scene scene = Scene.of(design, options.look().seen()).marking(options.look().marks())
+        Scene scene = Scene.of(design, options.look().seen()).withPortLabels().marking(options.look().marks())
                 .showing(new LinkSet(Set.copyOf(options.select()), options.look().overlay().kinds()));
         Drawing drawing = new Drawing(scene.showing(LinkSet.all()), new BundledFonts());
         StringWriter text = new StringWriter();

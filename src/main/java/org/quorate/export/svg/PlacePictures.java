@@ -31,7 +31,7 @@ public final class PlacePictures {
     public record Picture(String place, String svg, double width, double height) {}
 
     public PlacePictures(Design design, Facts facts) {
-        drawing = new Drawing(Scene.of(design, facts, Placement.estimate(facts)), new BundledFonts());
+        drawing = new Drawing(Scene.of(design, facts, Placement.estimate(facts)).withPortLabels(), new BundledFonts());
     }
 
     /// Whether a picture of the whole design at a scale lacks labels of ports.

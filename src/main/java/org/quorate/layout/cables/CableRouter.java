@@ -277,6 +277,12 @@ public final class CableRouter {
     private void connect(Riser riser) {
         Trunk trunk = portTrunk(riser.target);
         reserve(riser, trunk.number());
+        for (int row = riser.firstRow; row <= riser.lastRow; row++) {
+            if (trunk.isDrawnAt(grid.at(riser.column, row))) {
+                joinAt(grid.at(riser.column, row), riser, trunk);
+                return;
+            }
+        }
         PortEnd first = riser.ports.getFirst();
         double x = riser.column * grid.pitch();
         Point top = new Point(x, first.at.y());
@@ -302,7 +308,27 @@ public final class CableRouter {
         CableLine branch = add(trunk, CableLine.Kind.TRUNK, first.card.id(), first.lead, approach);
         lines.add(branch);
         release(riser, trunk, grid.nearest(top.y()) - 2, grid.nearest(bottom.y()) + 2);
-        for (PortEnd port : riser.ports) {
+        addCables(riser.ports, x, branch);
+    }
+
+    /// A trunk that crosses one of its own risers is joined there, from above and from below.
+    private void joinAt(Crossing joint, Riser riser, Trunk trunk) {
+        Point at = grid.point(joint);
+        List<PortEnd> above = riser.ports.stream().filter(port -> port.at.y() < at.y()).toList();
+        List<PortEnd> below = riser.ports.subList(above.size(), riser.ports.size());
+        for (List<PortEnd> ports : List.of(above, below.reversed())) {
+            if (!ports.isEmpty()) {
+                PortEnd farthest = ports.getFirst();
+                CableLine branch = trunk.join(farthest.card.id(), farthest.lead, new Point(at.x(), farthest.at.y()), joint);
+                lines.add(branch);
+                addCables(ports, at.x(), branch);
+            }
+        }
+        release(riser, trunk, grid.nearest(riser.ports.getFirst().at.y()) - 2, grid.nearest(riser.ports.getLast().at.y()) + 2);
+    }
+
+    private void addCables(List<PortEnd> ports, double x, CableLine branch) {
+        for (PortEnd port : ports) {
             List<Point> points = List.of(port.at, new Point(x, port.at.y()));
             lines.add(new CableLine(CableLine.Kind.CABLE, port.card.id(), port.lead, points, Optional.of(branch)));
         }

@@ -72,6 +72,14 @@ final class Trunk {
         return Optional.of(line);
     }
 
+    /// Adds a straight line from a point to a crossing at which the trunk is drawn.
+    CableLine join(BoxId from, Lead lead, Point start, Crossing joint) {
+        CableLine line =
+                new CableLine(CableLine.Kind.TRUNK, from, lead, List.of(start, grid.point(joint)), Optional.ofNullable(drawn.get(joint)));
+        occupy(line);
+        return line;
+    }
+
     /// Omits the places around the innermost one that holds both ends. An uplink that left its site would seem to join two sites.
     private Set<BoxId> withoutSurroundings(BoxId from) {
         List<BoxId> common = new ArrayList<>(grid.placesAround(from));

@@ -44,15 +44,17 @@ public final class CableCommand {
     }
 
     public void bind(Actions actions) {
-        actions.bind(Command.CABLE, Handler.when(() -> session.design().topology().all(Machine.class).findAny().isPresent(), this::open));
+        actions.bind(Command.CABLE, Handler.when(() -> session.design().topology().all(Machine.class).findAny().isPresent(),
+                () -> open(actions)));
     }
 
-    private void open() {
+    private void open(Actions actions) {
         Design design = session.design();
         if (design.topology().all(Host.class).findAny().isEmpty()) {
             session.refuse("VMs have no cables of their own. Add their hosts first.");
             return;
         }
+        actions.run(Command.OVERLAY_NETWORK);
         CablingSetup setup = new CablingSetup(design, session.facts(), selection.ids());
         new CableDialog(design, setup, tasks, checker.apply(design)).ask(dialogs).ifPresent(this::commit);
     }

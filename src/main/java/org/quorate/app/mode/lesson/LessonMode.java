@@ -183,7 +183,7 @@ public final class LessonMode implements Mode {
         opening = false;
         selection.clear();
         // one from before could answer the first question
-        actions.run(Command.OVERLAY_NONE);
+        actions.run(ready.material().isAboutNetworks() ? Command.OVERLAY_NETWORK : Command.OVERLAY_NONE);
         Course course = new Course(ready.material(), ready.attempt(), tasks);
         QuestionPlayback enactment =
                 new QuestionPlayback(session, window.canvas(), tasks, (element, names) -> clicked(course, element, names));

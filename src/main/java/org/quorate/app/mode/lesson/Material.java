@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.LessonFolder;
@@ -15,14 +17,21 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Network;
 import org.quorate.model.Primitive;
+import org.quorate.model.Scenario;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// What a lesson is made of, read and played before it is shown.
 ///
 /// @param start the design that learners begin with
 /// @param posed its questions, in their order
-record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> posed) {
+/// @param isAboutNetworks whether one of its scenarios splits the network, or fails a part of it
+record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> posed, boolean isAboutNetworks) {
 
     Material {
         posed = List.copyOf(posed);
@@ -57,6 +66,28 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
             Prediction prediction = lesson.played(ask, start);
             posed.add(new Posed(ask, Question.of(ask.answer(), prediction), new Objection(ask.answer(), prediction), ask.then(prediction)));
         }
-        return new Material(folder, lesson, start, posed);
+        return new Material(folder, lesson, start, posed, isAboutNetworks(lesson, start));
+    }
+
+    private static boolean isAboutNetworks(Lesson lesson, Design start) {
+        WhatIf whatIf = WhatIf.of(Facts.of(start.topology()));
+        for (Scenario scenario : lesson.scenarios()) {
+            try {
+                if (whatIf.words().instants(scenario.steps()).stream().flatMap(List::stream).anyMatch(event -> isOfNetwork(event, start))) {
+                    return true;
+                }
+            } catch (UnclearEventException notYetThere) {
+                // A scenario may name what the learner has yet to add.
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOfNetwork(Event event, Design design) {
+        if (event instanceof Event.Fail(Part part)) {
+            return part.aspect() == Part.Aspect.PORT || design.topology().find(part.element())
+                    .filter(failed -> failed instanceof Switch || failed instanceof Network || failed instanceof SiteLink).isPresent();
+        }
+        return event instanceof Event.Split;
     }
 }

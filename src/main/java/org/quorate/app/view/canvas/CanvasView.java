@@ -40,6 +40,7 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.TitleBlock;
+import org.quorate.drawing.look.PortTags;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
@@ -68,6 +69,7 @@ public final class CanvasView extends Region implements DesignView {
     private final Canvas canvas = new Canvas();
     private final Signs signs;
     private final Locks locks;
+    private final PointedPorts pointedPorts;
     private final EmptyCanvasHint beginning = new EmptyCanvasHint();
     private final CanvasFoot foot;
     private final AddNetworkButton addNetwork;
@@ -118,6 +120,7 @@ public final class CanvasView extends Region implements DesignView {
         lit = drawing;
         signs = new Signs(model);
         locks = new Locks(model);
+        pointedPorts = new PointedPorts(model);
         foot = new CanvasFoot(model, this, own);
         addNetwork = new AddNetworkButton(model, () -> insert(PaletteItem.NETWORK));
         choices = new Choices(this, session);
@@ -129,7 +132,7 @@ public final class CanvasView extends Region implements DesignView {
         setId("canvas");
         setAccessibleText("Diagram of the design");
         setFocusTraversable(true);
-        getChildren().add(canvas);
+        getChildren().addAll(canvas, pointedPorts);
         getChildren().addAll(overlayPainter.nodes());
         getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
@@ -392,6 +395,7 @@ public final class CanvasView extends Region implements DesignView {
         overlayPainter.paint(model, drawing, colours, scale, isFocusVisible());
         signs.update(drawing, pointer.at().flatMap(at -> drawingPainter.chipAt(at.getX(), at.getY())
                 .or(() -> model.shieldAt(at.getX(), at.getY()).filter(_ -> model.probe().isEmpty()).map(shield -> shield.hint(model.seen())))));
+        pointedPorts.update(new PortTags(drawing.scene(), measure), pointer.isBusy(), colours, scale);
         locks.update();
     }
 

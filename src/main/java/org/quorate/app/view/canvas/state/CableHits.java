@@ -71,7 +71,7 @@ public final class CableHits {
     private static double labelWidth(CanvasModel model, Part port) {
         ZoomedArrangement seen = model.seen();
         Placed card = seen.show(port.element()).orElse(null);
-        if (card == null || !seen.view().isFull()) {
+        if (card == null || !seen.view().isFull() || !seen.arrangement().labelsPorts()) {
             return card == null ? 0 : seen.portLabelWidth(card) * seen.view().unit();
         }
         return card.box().cabling().ports().stream().filter(lead -> lead.cables().getFirst().from().equals(port))

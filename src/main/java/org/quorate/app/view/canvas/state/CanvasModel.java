@@ -46,7 +46,7 @@ public final class CanvasModel {
     private final Selection selection;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Past past = new Past();
-    /// Without the moves of a what-if.
+    /// Without the moves of a what-if, and without the labels of ports.
     private Picture normal;
     private Picture picture;
     private Picture seenPicture;
@@ -173,7 +173,9 @@ public final class CanvasModel {
     }
 
     private Picture probed() {
-        return probe.flatMap(Probe::step).filter(_ -> normal.design().topology() == session.design().topology()).map(normal::at).orElse(normal);
+        Picture labelled = overlay == Overlay.NETWORK ? normal.withPortLabels() : normal;
+        return probe.flatMap(Probe::step).filter(_ -> normal.design().topology() == session.design().topology()).map(labelled::at)
+                .orElse(labelled);
     }
 
     /// Makes the picture that of the present design, before something is done by it.
@@ -316,7 +318,11 @@ public final class CanvasModel {
     }
 
     public void overlay(Overlay next) {
+        boolean changesLabels = (overlay == Overlay.NETWORK) != (next == Overlay.NETWORK);
         overlay = next;
+        if (changesLabels) {
+            picture = probed();
+        }
         framing.replaced();
         tell();
     }

@@ -65,6 +65,11 @@ public final class Picture {
         return arranged(changed, changedFacts, Optional.of(this));
     }
 
+    /// The same with the labels of ports. The next picture follows from the positions without them.
+    Picture withPortLabels() {
+        return new Picture(design, facts, seats, full.withPortLabels(design.diagram(), true));
+    }
+
     /// The same with each resource on the node that it has at a what-if step.
     Picture at(Snapshot step) {
         return new Picture(design, facts, seats, full.at(step));
