@@ -15,6 +15,7 @@ import org.quorate.analysis.Node;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Bundle;
 import org.quorate.model.Design;
+import org.quorate.model.Diagram.Spot;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -37,7 +38,6 @@ import org.quorate.simulate.Placement;
 final class ContainmentBuilder {
 
     private static final Set<Kind> PLACES = EnumSet.of(Kind.SITE, Kind.RACK, Kind.ROOT);
-    private static final int NOTE_LINE = 21;
 
     private final Design design;
     private final Topology topology;
@@ -70,7 +70,7 @@ final class ContainmentBuilder {
         topology.all(QuorumDevice.class).forEach(device ->
                 add(device.id(), Kind.QUORUM_DEVICE, device.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), 0));
         new FenceBoxes(facts, design.diagram(), this, common).add();
-        topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note.text())));
+        topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note)));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
         Box root = CablingPlan.addTo(family.tree(), topology, false);
         return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
@@ -222,7 +222,7 @@ final class ContainmentBuilder {
         return tray;
     }
 
-    private static int lines(String text) {
-        return text.lines().mapToInt(line -> Math.max(1, (line.length() + NOTE_LINE - 1) / NOTE_LINE)).sum();
+    private int lines(Note note) {
+        return NoteLines.count(note.shownText(), design.diagram().spot(note.id()).flatMap(Spot::size));
     }
 }

@@ -313,7 +313,7 @@ final class Places {
             case FENCE_DEVICE -> Laid.leaf(box, 134, 42);
             case PDU -> Laid.leaf(box, Machines.card(box, 0).width(), Sizes.BAR);
             case SWITCH -> SwitchRow.laid(box);
-            case NOTE -> Laid.leaf(box, 184, Math.max(60, 32 + box.rows() * Sizes.NOTE_LINE));
+            case NOTE -> NoteLines.laid(box, pins.storedSize(box));
             case ROOT, SITE_LINK, NETWORK, SITE, RACK, FENCE_STRIP, TRAY -> throw new IllegalStateException(box.kind() + " takes its size from what is around it");
         };
     }

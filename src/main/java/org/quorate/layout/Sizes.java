@@ -38,7 +38,6 @@ public final class Sizes {
     public static final double BAR_GAP = 6;
     public static final double LUN_ROW = 20;
     public static final double STORAGE_HEADER = 46;
-    public static final double NOTE_LINE = 17;
     /// heading of the strip of fence devices and of the tray
     public static final double STRIP_HEADER = 22;
 

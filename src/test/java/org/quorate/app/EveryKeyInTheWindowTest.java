@@ -63,6 +63,7 @@ class EveryKeyInTheWindowTest {
             "An import records what it preserved or could not read. Only a file can contain that.",
             ".*\\.(defaults|asWritten)|Configuration.fencing|HostFencing\\..*",
             "Short forms abbreviate objects that the window edits one by one.",
+            "Note.name", "A note is its text. Its name only identifies it in the file.",
             "AgentName\\..*", "The long form is for imported agent names that class:provider:type cannot express.");
 
     private final KeyCoverage coverage = new KeyCoverage();

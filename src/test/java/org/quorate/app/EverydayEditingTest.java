@@ -191,7 +191,7 @@ class EverydayEditingTest {
         run(Command.INSERT_SITE);
         ElementId site = window.selection().primary().orElseThrow();
         run(Command.SELECT_NONE, Command.INSERT_CLUSTER_NODE);
-        assertThat(canvas.model().picture().boundsOf(site).orElseThrow().contains(bounds(Host.class, "node1"))).isTrue();
+        assertThat(canvas.model().picture().arrangement().bounds(site).orElseThrow().contains(bounds(Host.class, "node1"))).isTrue();
     }
 
     @Test
@@ -247,6 +247,6 @@ class EverydayEditingTest {
     }
 
     private Rect bounds(Class<? extends Element> type, String name) {
-        return canvas.model().picture().boundsOf(id(type, name)).orElseThrow();
+        return canvas.model().picture().arrangement().bounds(id(type, name)).orElseThrow();
     }
 }

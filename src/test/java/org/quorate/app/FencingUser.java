@@ -30,7 +30,7 @@ public final class FencingUser {
 
     /// Types a value and continues it through the missing values below.
     public FencingUser fillSeries(String first) {
-        window.write(first, 0).push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.D);
+        window.write(first, 0).push(KeyCode.SHORTCUT, KeyCode.E);
         return this;
     }
 

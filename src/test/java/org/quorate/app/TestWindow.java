@@ -176,7 +176,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     }
 
     /// Writes what the window shows.
-    void picture(Path file) throws IOException {
+    public void picture(Path file) throws IOException {
         Files.createDirectories(file.getParent());
         try {
             WaitForAsyncUtils.asyncFx(() -> {

@@ -1,19 +1,23 @@
 package org.quorate.drawing.look;
 
-import java.util.ArrayList;
 import java.util.List;
+import org.quorate.drawing.scene.NoteSpace;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
-import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
+import org.quorate.layout.NoteLines;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Sizes;
 import org.quorate.model.Note;
 
 /// A remark.
 public final class NoteLook implements Look {
+
+    private static final Font FONT = Font.text(13, Weight.REGULAR);
+    /// As a share of the height of a line.
+    private static final double BASELINE = 0.77;
+    private static final double ROUNDING = 0.05;
 
     private final Scene scene;
 
@@ -25,42 +29,15 @@ public final class NoteLook implements Look {
     public void draw(Placed placed, Pen pen) {
         pen.ground(Token.NOTE, Token.NOTE_LINE);
         boolean full = pen.view().isFull();
-        String text = scene.topology().find(placed.id().element(), Note.class).map(Note::text).orElse("");
-        Font font = Font.text(full ? 11.5 : 10, Weight.REGULAR);
-        double left = full ? 30 : 6;
-        double pitch = full ? Sizes.NOTE_LINE : 13;
-        List<String> lines = wrapped(text, pen.width() - left - 10, font, pen);
-        if (full || lines.size() * pitch + 4 > pen.height()) {
-            double size = Math.min(15, pen.height() - 2);
-            pen.icon(full ? 9 : 4, full ? 9 : Math.min(4, (pen.height() - size) / 2), size, Icon.NOTE, Token.NOTE_LINE);
+        String text = scene.topology().find(placed.id().element(), Note.class).map(Note::shownText).orElse("");
+        Font font = full ? FONT : NoteSpace.FONT;
+        double padding = full ? NoteLines.PADDING : NoteSpace.PADDING;
+        double pitch = full ? NoteLines.PITCH : NoteSpace.PITCH;
+        List<String> lines = NoteLines.of(text, pen.width() - 2 * padding + ROUNDING, line -> pen.textWidth(line, font));
+        int shown = Math.min(lines.size(), (int) ((pen.height() - 2 * padding + ROUNDING) / pitch));
+        for (int i = 0; i < shown; i++) {
+            boolean isCut = i == shown - 1 && shown < lines.size();
+            pen.text(padding, padding + (i + BASELINE) * pitch, lines.get(i) + (isCut ? "…" : ""), font, Token.INK, pen.width());
         }
-        if (!full && lines.size() * pitch + 4 > pen.height()) {
-            return;
-        }
-        double y = full ? 21 : 13;
-        for (String line : lines) {
-            if (y > pen.height() - 4) {
-                break;
-            }
-            pen.text(left, y, line, font, Token.INK, pen.width() - 4);
-            y += pitch;
-        }
-    }
-
-    /// Broken at blanks; a word that is too long is left to be cut.
-    private static List<String> wrapped(String text, double width, Font font, Pen pen) {
-        List<String> lines = new ArrayList<>();
-        text.lines().forEach(paragraph -> {
-            StringBuilder line = new StringBuilder();
-            for (String word : paragraph.split(" ")) {
-                if (!line.isEmpty() && pen.textWidth(line + " " + word, font) > width) {
-                    lines.add(line.toString());
-                    line.setLength(0);
-                }
-                line.append(line.isEmpty() ? "" : " ").append(word);
-            }
-            lines.add(line.toString());
-        });
-        return lines;
     }
 }

@@ -72,6 +72,10 @@ final class Cards {
         return directory.name(box);
     }
 
+    String noteText(Placed note) {
+        return NoteSpace.text(directory.noteText(note.box()), detail);
+    }
+
     Optional<MachineRole> role(Placed card) {
         return card.id().element().filter(_ -> card.kind() == Kind.HOST).map(id -> directory.role(id));
     }
@@ -173,6 +177,9 @@ final class Cards {
 
     /// Returns a box with the least size for its heading and its contents.
     Block block(Placed box) {
+        if (box.kind() == Kind.NOTE) {
+            return NoteSpace.block(box, noteText(box));
+        }
         Heading heading = heading(box);
         Optional<Block> inside = contents(box);
         double padding = padding(box);

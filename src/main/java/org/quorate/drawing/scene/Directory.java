@@ -21,6 +21,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
+import org.quorate.model.Note;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
@@ -109,6 +110,10 @@ public final class Directory {
                 .or(() -> box.id().element().flatMap(drawn::find)
                         .map(element -> element instanceof Bundle ? box.id().part() : element.name()))
                 .orElse("");
+    }
+
+    String noteText(Box note) {
+        return drawn.find(note.id().element(), Note.class).map(Note::shownText).orElse("");
     }
 
     /// What a machine is; for a node without a known machine what the node is.

@@ -39,6 +39,9 @@ final class OverviewLayout {
                 obstacles.add(new Placed(new Box(box.id().part("title"), Kind.TRAY, List.of(), 0, true), title, box.id(), false));
             }
         }
+        for (Placed note : NoteSpace.onPlaces(plan.cards(), plan.arrangement(), obstacles, zoom)) {
+            children.computeIfAbsent(note.parent(), _ -> new ArrayList<>()).add(note);
+        }
     }
 
     List<Placed> children(BoxId place) {

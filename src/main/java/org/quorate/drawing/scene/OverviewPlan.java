@@ -47,6 +47,10 @@ final class OverviewPlan {
         root = arrangement.find(BoxId.ROOT).flatMap(this::contents);
     }
 
+    Arrangement arrangement() {
+        return arrangement;
+    }
+
     Cards cards() {
         return cards;
     }
@@ -127,6 +131,11 @@ final class OverviewPlan {
                 case SITE_LINK -> blocks.add(cards.block(box).limited(Pixels.SLOT, 2).with(Block.Spacing.SITE_LINK));
                 case NETWORK -> blocks.add(cards.block(box).limited(Double.MAX_VALUE, 1));
                 case QUORUM_DEVICE -> blocks.add(row(box));
+                case NOTE -> {
+                    if (NoteSpace.ground(box, arrangement).isEmpty()) {
+                        blocks.add(cards.block(box));
+                    }
+                }
                 default -> blocks.add(cards.block(box));
             }
         }

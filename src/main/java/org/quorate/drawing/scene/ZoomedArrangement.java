@@ -215,7 +215,8 @@ public final class ZoomedArrangement {
     private List<Placed> contents(Placed parent) {
         if (parent.box().isOpenPlace()) {
             return overview.map(layout -> layout.children(parent.id())).orElseGet(() -> laid.computeIfAbsent(parent.id(),
-                    id -> arrangement.children(id).stream().map(box -> zooms.names().shown(box, view.zoom())).toList()));
+                    id -> NoteSpace.enlarged(arrangement.children(id).stream().map(box -> zooms.names().shown(box, view.zoom())).toList(),
+                            zooms, view.zoom())));
         }
         if (parent.compact() || (parent.box().children().isEmpty() && changed().departedFrom(parent.id()).isEmpty())) {
             return List.of();

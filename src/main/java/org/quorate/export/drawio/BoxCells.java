@@ -106,7 +106,7 @@ final class BoxCells {
 
     private String name(Placed box) {
         return drawing.scene().topology().find(box.id().element(), Element.class)
-                .map(element -> element instanceof Note note ? note.text() : element.name()).orElse("");
+                .map(element -> element instanceof Note note ? note.shownText().strip() : element.name()).orElse("");
     }
 
     private static Rect inside(Rect bounds, Placed parent) {

@@ -29,6 +29,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.WrappedCell;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
+import org.quorate.app.widget.words.Summary;
 import org.quorate.model.ElementId;
 
 /// The field over the window: what is typed finds objects by name and commands by what they do; Enter goes there or does it.
@@ -107,7 +108,7 @@ public final class Finder {
         Map<List<String>, Entry> objects = new LinkedHashMap<>();
         session.design().topology().elements().forEach(element -> {
             Kind kind = Kinds.of(element, session.facts());
-            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(element.name(), kind.word(), Synonyms.of(element), kind.icon(),
+            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(Summary.title(element), kind.word(), Synonyms.of(element), kind.icon(),
                     () -> go.accept(element.id()), () -> add.accept(element.id())));
         });
         return objects.values().stream();

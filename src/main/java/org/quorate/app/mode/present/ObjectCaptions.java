@@ -41,7 +41,8 @@ record ObjectCaptions(Facts facts, Placement placement) {
         if (element instanceof Machine) {
             return new Caption("%s · %s, %s".formatted(element.name(), kind, MachineRole.OUTSIDE.term()), "");
         }
-        return new Caption(element.name() + " · " + kind + (element instanceof Resource ? where(element) : ""), Summary.of(element));
+        return new Caption(Summary.title(element) + " · " + kind + (element instanceof Resource ? where(element) : ""), Summary.of(
+                element));
     }
 
     private String where(Element resource) {

@@ -48,7 +48,7 @@ final class InspectorHead extends HBox {
             present(is, "Fencing of " + node, "Level %s (%d in total): %s".formatted(index, levels, name));
             return;
         }
-        present(is, element.name(), (is == Kind.SERVICE ? Term.RESOURCE.title() : is.word()) + agent + (places.isEmpty() ? "" : " in " + String.join(", ", places)));
+        present(is, Summary.title(element), (is == Kind.SERVICE ? Term.RESOURCE.title() : is.word()) + agent + (places.isEmpty() ? "" : " in " + String.join(", ", places)));
     }
 
     void show(Design design) {

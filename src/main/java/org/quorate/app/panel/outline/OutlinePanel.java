@@ -42,6 +42,7 @@ import org.quorate.app.widget.kind.Kinds;
 import org.quorate.app.widget.words.Summary;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
+import org.quorate.model.Note;
 import org.quorate.model.Topology;
 import org.quorate.rules.CheckResult;
 import org.quorate.text.Count;
@@ -178,7 +179,7 @@ public final class OutlinePanel implements Panel {
     private void build() {
         String word = word();
         found = word.isEmpty() ? List.of() : session.design().topology().elements().stream()
-                .filter(element -> element.name().toLowerCase(Locale.ROOT).contains(word))
+                .filter(element -> (element instanceof Note note ? note.shownText() : element.name()).toLowerCase(Locale.ROOT).contains(word))
                 .map(element -> Outline.lineOf(element, session.design().topology())).distinct().toList();
         count.setText(word.isEmpty() ? "" : found.size() + " found");
         List<Outline.Branch> all = Outline.of(session.design().topology());
@@ -340,7 +341,7 @@ public final class OutlinePanel implements Panel {
                         long errors = ids.stream().filter(id -> worst.get(id) == Severity.ERROR).count();
                         show(kind.term().counted(ids.size()), errors == 0 ? "" : Count.of(errors, "error"), Optional.of(kind), Optional.empty());
                     }
-                    case Outline.Item(ElementId id) -> session.design().topology().find(id).ifPresent(element -> show(element.name(), Summary.of(element),
+                    case Outline.Item(ElementId id) -> session.design().topology().find(id).ifPresent(element -> show(Summary.title(element), Summary.of(element),
                             Optional.of(Kinds.of(element, session.facts())), Optional.ofNullable(worst.get(id))));
                 }
             }

@@ -138,7 +138,7 @@ final class CanvasCommands {
 
     private void align(Alignment alignment) {
         model.catchUp();
-        model.session().commit(alignment.edit(model.picture(), model.selection().ids()));
+        model.session().commit(alignment.edit(model.layout(), model.selection().ids()));
     }
 
     private Design design() {

@@ -8,11 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
 import org.quorate.agents.AgentDescriptions;
@@ -58,6 +60,7 @@ import org.quorate.layout.Placed;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Note;
 import org.quorate.model.edit.Edit;
 
 /// The canvas: the design's drawing, with signs of interaction above it, brought up to date in the pulse after something changed.
@@ -78,6 +81,7 @@ public final class CanvasView extends Region implements DesignView {
     private final PointerInput pointer;
     private final Choices choices;
     private final InlineRename rename;
+    private final NoteEditor noteEditor;
     private final TextMeasure measure = new BundledFonts();
     private List<Finding> findings = List.of();
     private Colours colours;
@@ -125,7 +129,8 @@ public final class CanvasView extends Region implements DesignView {
         addNetwork = new AddNetworkButton(model, () -> insert(PaletteItem.NETWORK));
         choices = new Choices(this, session);
         rename = new InlineRename(this, model);
-        pointer = new PointerInput(this, model, choices, rename::begin);
+        noteEditor = new NoteEditor(this, model);
+        pointer = new PointerInput(this, model, choices, this::edit);
         // the canvas fills all of it, so that nothing behind it has to be painted
         setOpaqueInsets(Insets.EMPTY);
         getStylesheets().add(Objects.requireNonNull(CanvasView.class.getResource("canvas.css")).toExternalForm());
@@ -134,7 +139,7 @@ public final class CanvasView extends Region implements DesignView {
         setFocusTraversable(true);
         getChildren().addAll(canvas, pointedPorts);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason());
+        getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason(), noteEditor.field());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(this::changed);
@@ -221,7 +226,7 @@ public final class CanvasView extends Region implements DesignView {
     /// of the scene, until [PaletteDrag#finish] or [PaletteDrag#cancel].
     public PaletteDrag beginPaletteDrag(PaletteItem item) {
         model.catchUp();
-        Gesture gesture = new PaletteGesture(model, choices, item, serviceAdded);
+        Gesture gesture = new PaletteGesture(model, choices, item, item.isService() ? serviceAdded : () -> added(item));
         pointer.use(gesture);
         return new PaletteDrag(this, gesture, pointer);
     }
@@ -238,8 +243,15 @@ public final class CanvasView extends Region implements DesignView {
             requestFocus();
             new Insertion(model, choices).askForAgent(item, this::insert);
         } else {
-            new Insertion(model, choices).insert(item);
             requestFocus();
+            new Insertion(model, choices).insert(item, false, () -> added(item));
+        }
+    }
+
+    /// A new note waits for its text.
+    private void added(PaletteItem item) {
+        if (item == PaletteItem.NOTE) {
+            model.selection().primary().ifPresent(this::rename);
         }
     }
 
@@ -321,20 +333,45 @@ public final class CanvasView extends Region implements DesignView {
     public void renameByTyping(BooleanSupplier isAllowed) {
         addEventHandler(KeyEvent.KEY_TYPED, typed -> {
             if (isAllowed.getAsBoolean() && model.probe().isEmpty() && !pointer.isBusy()) {
-                rename.beginByTyping(typed);
+                editByTyping(typed);
             }
         });
     }
 
-    /// Brings an element into view and edits its name there.
+    /// Digits are left to lessons.
+    private void editByTyping(KeyEvent typed) {
+        String text = typed.getCharacter();
+        boolean isCommand = typed.isControlDown() || typed.isMetaDown() || typed.isAltDown();
+        if (isCommand || text.isEmpty() || !Character.isLetter(text.charAt(0))) {
+            return;
+        }
+        if (editor().isEmpty() && model.selection().ids().size() == 1) {
+            model.selection().primary().ifPresent(this::rename);
+        }
+        editor().filter(_ -> typed.getTarget() == this).ifPresent(field -> {
+            field.replaceSelection(text);
+            typed.consume();
+        });
+    }
+
+    /// The field in which a name or a note is being edited.
+    private Optional<TextInputControl> editor() {
+        return Stream.<TextInputControl>of(rename.field(), noteEditor.field()).filter(TextInputControl::isVisible).findFirst();
+    }
+
+    private void edit(ElementId id) {
+        model.session().design().topology().find(id, Note.class).ifPresentOrElse(noteEditor::begin, () -> rename.begin(id));
+    }
+
+    /// Brings an element into view and edits its name there, or the text of a note.
     ///
     /// @return whether it is drawn
     @Override
     public boolean rename(ElementId id) {
         model.catchUp();
+        edit(id);
         reveal(List.of(id));
-        rename.begin(id);
-        return model.picture().boundsOf(id).isPresent();
+        return model.drawn().boundsOf(id).isPresent();
     }
 
     @Override
@@ -345,10 +382,11 @@ public final class CanvasView extends Region implements DesignView {
         canvas.setHeight(height);
         signs.resizeRelocate(0, 0, width, height);
         beginning.update(model.isEmpty(), width, height);
-        model.hold(pointer.isBusy() || rename.field().isVisible());
+        model.hold(pointer.isBusy() || editor().isPresent());
         model.resize(width, height);
         fitFirst();
         rename.place();
+        noteEditor.place();
         addNetwork.update();
         paint();
         foot.update(drawing, colours, scale(), pointer.at());
@@ -447,7 +485,7 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public void reveal(Collection<ElementId> ids) {
         if (!shows(ids)) {
-            model.picture().boundsOf(ids).ifPresent(model::reveal);
+            model.follow(ids);
         }
     }
 
@@ -463,7 +501,7 @@ public final class CanvasView extends Region implements DesignView {
 
     @Override
     public boolean shows(Collection<ElementId> ids) {
-        return ids.stream().flatMap(id -> model.picture().boundsOf(id).stream()).allMatch(model::shows);
+        return ids.stream().flatMap(id -> model.drawn().boundsOf(id).stream()).allMatch(model::shows);
     }
 
     /// Prints the whole drawing with what the overlay shows.

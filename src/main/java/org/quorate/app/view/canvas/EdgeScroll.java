@@ -1,21 +1,22 @@
 package org.quorate.app.view.canvas;
 
 import javafx.animation.AnimationTimer;
-import org.jspecify.annotations.Nullable;
+import org.quorate.app.view.canvas.gesture.EdgePull;
 import org.quorate.app.view.canvas.gesture.Pointer;
 import org.quorate.app.view.canvas.state.CanvasModel;
 
 /// Moves the view on while something is dragged and held at an edge of the canvas: the nearer to it, the faster. A drag that begins at an
-/// edge has to leave it first.
+/// edge has to leave it first, and one that only passes an edge moves nothing.
 final class EdgeScroll extends AnimationTimer {
 
-    private static final double MARGIN = 28;
+    private static final long DELAY_MILLIS = 250;
     /// pixels in a frame, at the edge and beyond
     private static final double FASTEST = 16;
 
     private final CanvasModel model;
     private final Runnable moved;
-    private @Nullable Pointer held;
+    private EdgePull pull = EdgePull.NONE;
+    private long pulledSince;
     private boolean away;
 
     /// @param moved the pointer is now over another part of the drawing
@@ -25,10 +26,12 @@ final class EdgeScroll extends AnimationTimer {
     }
 
     void follow(Pointer pointer) {
-        boolean atEdge = right(pointer) != 0 || down(pointer) != 0;
-        away |= !atEdge;
-        held = pointer;
-        if (away && atEdge) {
+        if (!pull.moves()) {
+            pulledSince = pointer.millis();
+        }
+        pull = EdgePull.at(model, pointer);
+        away |= !pull.moves();
+        if (away && pull.moves()) {
             start();
         } else {
             stop();
@@ -37,28 +40,14 @@ final class EdgeScroll extends AnimationTimer {
 
     void leave() {
         stop();
-        held = null;
+        pull = EdgePull.NONE;
         away = false;
-    }
-
-    private double right(Pointer pointer) {
-        return speed(pointer.x(), model.viewport().width());
-    }
-
-    private double down(Pointer pointer) {
-        return speed(pointer.y(), model.viewport().height());
-    }
-
-    private static double speed(double at, double size) {
-        double beyond = at < MARGIN ? at - MARGIN : Math.max(0, at - (size - MARGIN));
-        return Math.clamp(beyond / MARGIN, -1, 1) * FASTEST;
     }
 
     @Override
     public void handle(long now) {
-        Pointer pointer = held;
-        if (pointer != null) {
-            model.look(model.viewport().panned(-right(pointer), -down(pointer)));
+        if (System.nanoTime() / 1_000_000 - pulledSince >= DELAY_MILLIS) {
+            model.look(model.viewport().panned(-pull.right() * FASTEST, -pull.down() * FASTEST));
             moved.run();
         }
     }

@@ -67,7 +67,7 @@ final class InlineRename {
 
     void begin(ElementId id) {
         Optional<Element> element = model.element(id);
-        if (element.isPresent() && model.picture().boundsOf(id).isPresent()) {
+        if (element.isPresent() && model.picture().arrangement().show(id).isPresent()) {
             renamed = id;
             model.selection().set(id);
             field.setText(element.get().name());
@@ -78,23 +78,9 @@ final class InlineRename {
         }
     }
 
-    /// Starts a new name for the only selected element with a typed letter. Digits are left to lessons.
-    void beginByTyping(KeyEvent typed) {
-        String text = typed.getCharacter();
-        boolean isCommand = typed.isControlDown() || typed.isMetaDown() || typed.isAltDown();
-        boolean isLetter = !isCommand && !text.isEmpty() && Character.isLetter(text.charAt(0));
-        if (isLetter && renamed == null && model.selection().ids().size() == 1) {
-            model.selection().primary().ifPresent(view::rename);
-        }
-        if (isLetter && renamed != null && typed.getTarget() == view) {
-            field.replaceSelection(text);
-            typed.consume();
-        }
-    }
-
     /// Follows the element when the view moves.
     void place() {
-        Optional.ofNullable(renamed).flatMap(model.picture()::boundsOf).map(model.viewport()::screen).ifPresent(this::place);
+        Optional.ofNullable(renamed).flatMap(model.drawn()::boundsOf).map(model.viewport()::screen).ifPresent(this::place);
     }
 
     private void place(Rect bounds) {

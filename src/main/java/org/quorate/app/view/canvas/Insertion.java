@@ -61,10 +61,6 @@ final class Insertion {
         chooser.agent(item, at.right(), at.y(), then);
     }
 
-    void insert(PaletteItem item) {
-        insert(item, false, () -> { });
-    }
-
     /// A service is tied to the selected one only by choice, or services that are inserted in a row would form a chain.
     ///
     /// @param accompanies whether it is of no use but beside another service, so that it is tied without a choice
@@ -182,7 +178,7 @@ final class Insertion {
 
     /// The middle of the view for what is not in the picture.
     private Rect onScreen(Collection<ElementId> ids) {
-        return model.picture().boundsOf(ids).map(model.viewport()::screen)
+        return model.drawn().boundsOf(ids).map(model.viewport()::screen)
                 .orElse(new Rect(model.viewport().width() / 2, model.viewport().height() / 2, 0, 0));
     }
 
@@ -191,7 +187,7 @@ final class Insertion {
         model.selection().set(offer.shows());
         model.follow(offer.shows());
         // The user has not chosen the place, so a drawing that fits must not grow out of view.
-        Rect all = model.picture().arrangement().bounds();
+        Rect all = model.drawn().bounds();
         if (!model.shows(all) && model.viewport().fitting(all, 1).zoom() >= model.viewport().zoom()) {
             model.reveal(all);
         }

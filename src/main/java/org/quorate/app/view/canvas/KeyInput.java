@@ -125,7 +125,7 @@ final class KeyInput {
         double dx = event.getCode() == KeyCode.LEFT ? -step : event.getCode() == KeyCode.RIGHT ? step : 0;
         double dy = event.getCode() == KeyCode.UP ? -step : event.getCode() == KeyCode.DOWN ? step : 0;
         model.catchUp();
-        model.session().commit(Movable.nudge(model.picture(), model.selection().ids(), dx, dy).merging("nudge " + model.selection().ids()));
+        model.session().commit(Movable.nudge(model.layout(), model.selection().ids(), dx, dy).merging("nudge " + model.selection().ids()));
         return true;
     }
 }

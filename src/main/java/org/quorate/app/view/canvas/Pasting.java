@@ -81,7 +81,7 @@ final class Pasting {
         Optional<ElementId> first =
                 moved.stream().findFirst().filter(id -> after.topology().find(id).filter(Pasting::hasPosition).isPresent());
         if (at.isPresent() && first.isPresent()) {
-            edit = edit.then(Movable.dropped(model.picture(), first.get(), over, model.viewport().worldX(at.get().getX()),
+            edit = edit.then(Movable.dropped(model, first.get(), over, model.viewport().worldX(at.get().getX()),
                     model.viewport().worldY(at.get().getY())));
         }
         return new Pasted(edit, refusal);
@@ -105,7 +105,7 @@ final class Pasting {
     /// Sites and notes stand in nothing. The first comes to the pointer, and the others find room.
     private Edit onTheGround(Offer pasted, Point2D at) {
         return pasted.edit().then(Edit.of("", design -> design.withDiagram(design.diagram().without(new HashSet<>(pasted.shows())))))
-                .then(Movable.dropped(model.picture(), pasted.shows().getFirst(), Optional.empty(), model.viewport().worldX(at.getX()),
+                .then(Movable.dropped(model, pasted.shows().getFirst(), Optional.empty(), model.viewport().worldX(at.getX()),
                         model.viewport().worldY(at.getY())));
     }
 

@@ -52,7 +52,7 @@ final class GridKeys<T extends Table<T>> {
             case ENTER -> confirm(event);
             case TAB -> (choices.take() && grid.isEditing()) || leave(event);
             case F8 -> leave(event);
-            case D -> event.isShortcutDown() && leave(event);
+            case D, E -> event.isShortcutDown() && leave(event);
             case V -> event.isShortcutDown() && EditableGrid.clipboard().strip().matches("(?s).*[\t\n].*") && run(() -> {
                 grid.cancelEdit();
                 grid.paste();
@@ -101,7 +101,10 @@ final class GridKeys<T extends Table<T>> {
             case C -> run(grid::copy);
             case X -> run(grid::cut);
             case V -> (inDialog || !ShellLines.hasClusterChanges(EditableGrid.clipboard())) && run(grid::paste);
+            // Earlier releases continued a series in dialogs with Shift.
             case D -> run(() -> grid.fillDown(event.isShiftDown()));
+            // In the window, the command Fill series takes this key.
+            case E -> inDialog && run(() -> grid.fillDown(true));
             case A -> run(grid::selectAll);
             default -> false;
         };

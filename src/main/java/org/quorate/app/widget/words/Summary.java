@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.drawing.link.LocationWords;
+import org.quorate.layout.NoteLines;
 import org.quorate.model.AclGroup;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
@@ -19,6 +20,7 @@ import org.quorate.model.Element;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Note;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
@@ -33,6 +35,8 @@ import org.quorate.text.Count;
 
 /// What a part of a cluster's configuration says, in one line beside its name.
 public final class Summary {
+
+    private static final int TITLE_LETTERS = 40;
 
     private Summary() {
     }
@@ -61,6 +65,15 @@ public final class Summary {
             case Unmodelled other -> XmlMask.of(other.xml()).lines().findFirst().orElse("").strip();
             default -> "";
         };
+    }
+
+    /// What a list calls an element: its name, or the first words of a note.
+    public static String title(Element element) {
+        if (!(element instanceof Note note)) {
+            return element.name();
+        }
+        List<String> lines = NoteLines.of(note.shownText(), TITLE_LETTERS, String::length);
+        return lines.isEmpty() ? "" : lines.getFirst() + (lines.size() > 1 ? "…" : "");
     }
 
     private static String agent(AgentName agent) {

@@ -178,7 +178,7 @@ final class PhysicalForms {
     }
 
     private static Form<Note> note() {
-        return new Form<>(Note.class, List.of(section("Note", NAME, Field.of("text", "Text", TextEditor.area("")))));
+        return new Form<>(Note.class, List.of(section("Note", Field.of("text", "Text", TextEditor.area("")))));
     }
 
     private static Form<SharedStorage.Lun> lun() {

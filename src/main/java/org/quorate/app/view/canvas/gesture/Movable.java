@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Picture;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
@@ -58,15 +59,23 @@ public final class Movable {
     }
 
     /// The site or rack in which something stands when it is dropped on a box: what is dropped on a storage stands beside it.
+    ///
+    /// @param over may have its drawn bounds; the result has those of the layout
     static Optional<Placed> place(Picture picture, Optional<Placed> over) {
-        return over.flatMap(placed -> placed.kind() == Box.Kind.SITE || placed.kind() == Box.Kind.RACK ? over : place(picture, picture.around(placed)));
+        return over.flatMap(placed -> placed.kind() == Box.Kind.SITE || placed.kind() == Box.Kind.RACK ? picture.arrangement().find(placed.id())
+                : place(picture, picture.around(placed)));
+    }
+
+    /// @param container empty: the whole drawing
+    static BoxId id(Optional<Placed> container) {
+        return container.map(Placed::id).orElse(BoxId.ROOT);
     }
 
     /// Where boxes and those beside them stand when they are put down in a container.
     ///
     /// @param container empty: the whole drawing
     static Landing landing(Picture picture, List<Placed> boxes, Optional<Placed> container, double dx, double dy) {
-        return Landing.of(picture.arrangement(), container.map(Placed::id).orElse(BoxId.ROOT), boxes.stream().filter(placed -> isFree(picture, placed)).toList(),
+        return Landing.of(picture.arrangement(), id(container), boxes.stream().filter(placed -> isFree(picture, placed)).toList(),
                 Math.round(dx), Math.round(dy), placed -> !isFree(picture, placed));
     }
 
@@ -91,7 +100,7 @@ public final class Movable {
     }
 
     private static boolean fits(Picture picture, Optional<Placed> home, Landing landing) {
-        Rect inner = picture.arrangement().inner(home.map(Placed::id).orElse(BoxId.ROOT));
+        Rect inner = picture.arrangement().inner(id(home));
         Rect withSwitchRow = home.map(Placed::bounds).orElse(inner);
         for (Map.Entry<BoxId, Rect> place : landing.places().entrySet()) {
             Placed placed = picture.arrangement().find(place.getKey()).orElseThrow();
@@ -147,22 +156,26 @@ public final class Movable {
     }
 
     /// Gives a new element a position. What stands there already keeps its own.
-    static Edit at(Picture picture, ElementId id, Optional<Placed> container, double x, double y) {
+    private static Edit at(Picture picture, ElementId id, Optional<Placed> container, double x, double y) {
         Map<ElementId, Point> positions = siblings(picture, container);
         positions.put(id, relative(new Rect(x, y, 0, 0), container));
         return storing("Place", positions);
     }
 
     /// Gives a new element the position where it was dropped, on the drawing or in a site; in a rack it is packed.
-    public static Edit dropped(Picture picture, ElementId id, Optional<Placed> over, double x, double y) {
+    ///
+    /// @param x as drawn, in world units
+    public static Edit dropped(CanvasModel model, ElementId id, Optional<Placed> over, double x, double y) {
+        Picture picture = model.layout();
         Optional<Placed> place = place(picture, over);
+        Point stored = model.drawn().stored(x, y, id(place));
         return place.filter(placed -> placed.kind() != Box.Kind.SITE).isPresent() ? Edit.of("Place", design -> design)
-                : at(picture, id, place, Snap.toGrid(x), Snap.toGrid(y));
+                : at(picture, id, place, Snap.toGrid(stored.x()), Snap.toGrid(stored.y()));
     }
 
     private static Map<ElementId, Point> siblings(Picture picture, Optional<Placed> container) {
         Map<ElementId, Point> positions = new LinkedHashMap<>();
-        picture.arrangement().children(container.map(Placed::id).orElse(BoxId.ROOT)).stream().filter(Movable::hasPosition)
+        picture.arrangement().children(id(container)).stream().filter(Movable::hasPosition)
                 .filter(placed -> !picture.arrangement().isInSwitchRow(placed))
                 .forEach(placed -> positions.put(placed.id().element().orElseThrow(), relative(placed.bounds(), container)));
         return positions;

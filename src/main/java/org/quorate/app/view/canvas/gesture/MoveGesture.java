@@ -20,6 +20,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Landing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.Diagram.Point;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -41,13 +42,12 @@ public final class MoveGesture implements Gesture {
     private final Picture picture;
     private final double startX;
     private final double startY;
+    /// With the bounds of the layout, from which their new positions follow.
     private final List<Placed> moved;
     private final List<ElementId> ids;
     private final Set<BoxId> own;
     private final Optional<Placed> home;
-    private final Rect bounds;
     private final boolean free;
-    private final Snap snap;
     private final Map<Optional<ElementId>, Verdict> verdicts = new HashMap<>();
     private Optional<Goal> goal = Optional.empty();
     private long enteredAt;
@@ -68,21 +68,27 @@ public final class MoveGesture implements Gesture {
     public MoveGesture(CanvasModel model, Chooser chooser, Pointer start) {
         this.model = model;
         this.chooser = chooser;
-        this.picture = model.picture();
+        this.picture = model.layout();
         this.startX = model.viewport().worldX(start.x());
         this.startY = model.viewport().worldY(start.y());
         this.moved = Movable.roots(picture, model.selection().ids()).stream().filter(placed -> !Movable.isFixed(placed)).toList();
         this.ids = Movable.elements(moved);
         this.own = moved.stream().flatMap(placed -> picture.tree(placed.id()).stream()).map(Placed::id).collect(Collectors.toSet());
         this.home = moved.stream().findFirst().flatMap(picture::around);
-        this.bounds = moved.stream().map(Placed::bounds).reduce(Rect::union).orElse(new Rect(startX, startY, 0, 0));
         this.free = !moved.isEmpty() && moved.stream().allMatch(placed -> Movable.isFree(picture, placed));
-        this.snap = new Snap(neighbours(), REACH_PX / model.viewport().zoom());
+    }
+
+    private Rect drawnBounds() {
+        return moved.stream().map(model.drawn()::boundsOf).reduce(Rect::union).orElseThrow();
     }
 
     private List<Rect> neighbours() {
-        return moved.stream().findFirst().map(first -> picture.arrangement().children(first.parent())).orElse(List.of()).stream()
-                .filter(placed -> !own.contains(placed.id())).map(Placed::bounds).toList();
+        return model.drawn().children(moved.getFirst().parent()).stream().filter(placed -> !own.contains(placed.id())).map(Placed::bounds).toList();
+    }
+
+    /// Returns how far the boxes move in the layout if they are released in a container.
+    private Point shift(Optional<Placed> container) {
+        return model.drawn().shift(moved.getFirst(), dx, dy, Movable.id(container));
     }
 
     @Override
@@ -98,14 +104,16 @@ public final class MoveGesture implements Gesture {
         }
         goal = next;
         if (free && model.isSnapping() && !pointer.control()) {
-            Snap.Snapped snapped = snap.move(bounds, dx, dy);
+            Snap.Snapped snapped = new Snap(neighbours(), REACH_PX / model.viewport().zoom()).move(drawnBounds(), dx, dy);
             dx = snapped.dx();
             dy = snapped.dy();
             guides = snapped.guides();
         }
         Set<BoxId> dragged = moved.stream().map(Placed::id).collect(Collectors.toSet());
         Optional<Target> target = goal.filter(_ -> isTaken(pointer)).map(over -> target(over, x, y));
-        model.give(Feedback.dragging(dragged, dx, dy, free ? room(pointer) : List.of(), guides, target));
+        // An overview is laid out anew after the drop.
+        boolean showsRoom = free && !model.drawn().isRearranged();
+        model.give(Feedback.dragging(dragged, dx, dy, showsRoom ? room(pointer) : List.of(), guides, target));
     }
 
     /// Who has to make room, and where the elements come to stand when that is not under the pointer.
@@ -115,13 +123,15 @@ public final class MoveGesture implements Gesture {
             return List.of();
         }
         List<Rect> room = new ArrayList<>();
-        List<Landing> landings = taken.map(over -> List.of(Movable.landing(picture, moved, Movable.place(picture, over.container), dx, dy)))
-                .orElseGet(() -> List.copyOf(Movable.atHome(picture, moved, dx, dy).values()));
+        Optional<Placed> container = taken.isPresent() ? Movable.place(picture, taken.get().container) : home;
+        Point shift = shift(container);
+        List<Landing> landings = taken.isPresent() ? List.of(Movable.landing(picture, moved, container, shift.x(), shift.y()))
+                : List.copyOf(Movable.atHome(picture, moved, shift.x(), shift.y()).values());
         landings.stream().flatMap(each -> each.places().entrySet().stream()).forEach(put -> {
             BoxId id = put.getKey();
             Rect place = put.getValue();
             Rect here = picture.arrangement().find(id).orElseThrow().bounds();
-            Rect shown = own.contains(id) ? here.moved(dx, dy) : here;
+            Rect shown = own.contains(id) ? here.moved(shift.x(), shift.y()) : here;
             if (Math.abs(place.x() - shown.x()) > 1 || Math.abs(place.y() - shown.y()) > 1) {
                 room.add(place);
             }
@@ -162,7 +172,7 @@ public final class MoveGesture implements Gesture {
     private boolean isTaken(Pointer pointer) {
         double x = model.viewport().worldX(pointer.x());
         double y = model.viewport().worldY(pointer.y());
-        boolean leavesHome = home.isPresent() && !home.get().bounds().contains(x, y);
+        boolean leavesHome = home.isPresent() && !model.drawn().boundsOf(home.get()).contains(x, y);
         boolean getsFirstPlace = home.isEmpty() && goal.filter(over -> over.verdict instanceof Verdict.Offers)
                 .filter(this::standsThere).flatMap(over -> Movable.place(picture, over.container)).isPresent();
         boolean isAimed = goal.filter(over -> over.verdict instanceof Verdict.Offers && takesIn(over)).isPresent();
@@ -181,7 +191,8 @@ public final class MoveGesture implements Gesture {
         if (taken.isPresent()) {
             taken.get().verdict.choices().stream().findFirst().ifPresent(best -> drop(taken.get(), best, pointer));
         } else if (free) {
-            model.session().commit(Movable.move(picture, ids, dx, dy));
+            Point shift = shift(home);
+            model.session().commit(Movable.move(picture, ids, shift.x(), shift.y()));
         }
     }
 
@@ -216,9 +227,10 @@ public final class MoveGesture implements Gesture {
         Optional<Placed> place = Movable.place(picture, goal.container);
         Edit edit = offer.edit();
         if (standsThere(goal)) {
-            edit = edit.then(Movable.into(picture, moved, place, dx, dy));
+            Point shift = shift(place);
+            edit = edit.then(Movable.into(picture, moved, place, shift.x(), shift.y()));
         } else if (isQuorumDevice() && !takesIn(goal)) {
-            edit = edit.then(Movable.dropped(picture, ids.getFirst(), place, bounds.x() + dx, bounds.y() + dy));
+            edit = edit.then(Movable.dropped(model, ids.getFirst(), place, drawnBounds().x() + dx, drawnBounds().y() + dy));
         }
         OwnStep done = OwnStep.commit(model.session(), edit);
         model.selection().set(offer.shows());

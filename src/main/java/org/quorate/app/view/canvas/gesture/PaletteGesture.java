@@ -33,13 +33,13 @@ public final class PaletteGesture implements Gesture {
     private final CanvasModel model;
     private final Chooser chooser;
     private final PaletteItem item;
-    private final Runnable serviceAdded;
+    private final Runnable added;
     private Optional<AgentName> agent;
 
-    /// @param serviceAdded runs after a service is dropped
-    public PaletteGesture(CanvasModel model, Chooser chooser, PaletteItem item, Runnable serviceAdded) {
+    /// @param added runs after a drop
+    public PaletteGesture(CanvasModel model, Chooser chooser, PaletteItem item, Runnable added) {
         this.agent = ServiceAgents.only(item);
-        this.serviceAdded = serviceAdded;
+        this.added = added;
         this.model = model;
         this.chooser = chooser;
         this.item = item;
@@ -74,7 +74,7 @@ public final class PaletteGesture implements Gesture {
 
     /// What is under the pointer, or the rack or host around it where only that takes the item.
     private Optional<Placed> over(Pointer pointer) {
-        List<Placed> hit = model.hit(pointer.x(), pointer.y());
+        List<Placed> hit = model.hit(pointer.x(), pointer.y()).stream().filter(placed -> placed.kind() != Box.Kind.NOTE).toList();
         Optional<Placed> innermost = hit.stream().findFirst();
         Box.Kind holder = item.isManagedVm() ? Box.Kind.HOST : Box.Kind.RACK;
         return (MOUNTED.contains(item) || item.isManagedVm()) && verdict(innermost).choices().isEmpty()
@@ -128,20 +128,20 @@ public final class PaletteGesture implements Gesture {
                 }
             });
         }
-        if (item.isService()) {
-            serviceAdded.run();
-        }
+        added.run();
     }
 
     /// In a rack or machine the newcomer is packed; on the canvas and in a site it stays where it was dropped.
     private OwnStep commit(Offer offer, Optional<Placed> over, Pointer pointer) {
         boolean stays = item == PaletteItem.NOTE || FREE.contains(item) && (over.isEmpty() || over.get().kind() == Box.Kind.SITE);
         Optional<Placed> container = item == PaletteItem.NOTE ? Optional.empty() : over;
-        Edit edit = stays ? offer.edit().then(Movable.at(model.picture(), offer.shows().getFirst(), container, Snap.toGrid(model.viewport().worldX(pointer.x())),
-                Snap.toGrid(model.viewport().worldY(pointer.y())))) : offer.edit();
+        double x = model.viewport().worldX(pointer.x());
+        double y = model.viewport().worldY(pointer.y());
+        Edit edit = stays ? offer.edit().then(Movable.dropped(model, offer.shows().getFirst(), container, x, y)) : offer.edit();
         OwnStep done = OwnStep.commit(model.session(), edit);
         model.selection().set(offer.shows());
-        if (!stays) {
+        boolean isAtPointer = stays && model.drawn().boundsOf(offer.shows()).filter(box -> box.grown(Snap.GRID).contains(x, y)).isPresent();
+        if (!isAtPointer) {
             model.follow(offer.shows());
         }
         return done;

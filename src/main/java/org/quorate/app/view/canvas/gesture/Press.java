@@ -7,7 +7,7 @@ import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.drawing.look.NodeShield;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Sizes;
+import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 
 /// The main button is pressed and nobody knows yet whether it becomes a click (which selects) or a drag (which moves, or
@@ -15,8 +15,6 @@ import org.quorate.model.ElementId;
 public final class Press implements Gesture {
 
     private static final double DRAG_PX = 4;
-    /// width of the sign by which a container is folded, in world units
-    private static final double CHEVRON = 22;
 
     private final CanvasModel model;
     private final Chooser chooser;
@@ -56,7 +54,7 @@ public final class Press implements Gesture {
 
     /// Sites and racks are grabbed at their heading or when they are selected; on their ground a rubber band begins.
     private boolean isGrabbed(Placed placed) {
-        boolean heading = model.viewport().worldY(start.y()) < placed.bounds().y() + Sizes.HEADER;
+        boolean heading = isPlace(placed) && isPressed(model.drawn().header(placed));
         return !isPlace(placed) || heading || placed.id().element().filter(model.selection()::contains).isPresent();
     }
 
@@ -87,10 +85,11 @@ public final class Press implements Gesture {
 
     /// Sites and racks have a sign in their heading by which they are folded, where there is room for it.
     private boolean isOnChevron(Placed placed) {
-        double x = model.viewport().worldX(start.x()) - placed.bounds().x();
-        double y = model.viewport().worldY(start.y()) - placed.bounds().y();
-        boolean shown = !model.seen().detail().isOverview();
-        return shown && isPlace(placed) && x >= 0 && x < CHEVRON && y >= 0 && y < Sizes.HEADER;
+        return isPlace(placed) && model.drawn().chevron(placed).filter(this::isPressed).isPresent();
+    }
+
+    private boolean isPressed(Rect area) {
+        return area.contains(model.viewport().worldX(start.x()), model.viewport().worldY(start.y()));
     }
 
     private static boolean isPlace(Placed placed) {

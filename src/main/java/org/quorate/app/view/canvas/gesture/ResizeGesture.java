@@ -3,9 +3,12 @@ package org.quorate.app.view.canvas.gesture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.app.view.canvas.state.Handles.Handle;
+import org.quorate.layout.Box;
+import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Size;
@@ -14,7 +17,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 
-/// Makes a container larger than its content asks, or smaller again. It never becomes smaller than that.
+/// Makes a site, rack or note larger than its content asks, or smaller again. It never becomes smaller than that.
 public final class ResizeGesture implements Gesture {
 
     private static final double LEAST = 40;
@@ -55,16 +58,37 @@ public final class ResizeGesture implements Gesture {
         Rect bounds = bounds(pointer);
         Rect old = handle.bounds();
         model.give(Feedback.NONE);
-        String name = model.element(id).map(Element::name).orElse("");
-        Edit resize = Edit.of("Resize " + name, design -> {
-            Spot spot = design.diagram().spot(id).orElse(Spot.NONE);
-            Optional<Point> at = spot.at().map(point -> new Point(point.x() + bounds.x() - old.x(), point.y() + bounds.y() - old.y()));
-            Spot resized = spot.withAt(at).withSize(new Size(bounds.width(), bounds.height()));
-            return design.withDiagram(design.diagram().with(Map.of(id, resized)));
-        });
-        if (!bounds.equals(old)) {
-            model.session().commit(resize);
+        Optional<Placed> box = model.layout().arrangement().show(id);
+        if (box.isPresent() && hasMoved(pointer) && !bounds.equals(old)) {
+            model.session().commit(box.get().kind() == Box.Kind.NOTE ? resizeNote(box.get(), bounds) : resizePlace(box.get(), bounds));
         }
+    }
+
+    private boolean hasMoved(Pointer pointer) {
+        return pointer.x() != start.x() || pointer.y() != start.y();
+    }
+
+    /// A place changes by the way of the handle, because an overview draws it with another size than it has.
+    private Edit resizePlace(Placed place, Rect bounds) {
+        Rect old = handle.bounds();
+        Size size = new Size(Math.max(LEAST, Math.round(place.bounds().width() + bounds.width() - old.width())),
+                Math.max(LEAST, Math.round(place.bounds().height() + bounds.height() - old.height())));
+        return storing(size, spot -> spot.at().map(point -> new Point(point.x() + bounds.x() - old.x(), point.y() + bounds.y() - old.y())));
+    }
+
+    /// A note gets the bounds that the user sees.
+    private Edit resizeNote(Placed note, Rect bounds) {
+        Point shift = model.drawn().shift(note, bounds.x() - handle.bounds().x(), bounds.y() - handle.bounds().y(), note.parent());
+        Point corner = model.layout().arrangement().relative(note);
+        Point at = new Point(Math.round(corner.x() + shift.x()), Math.round(corner.y() + shift.y()));
+        return storing(new Size(bounds.width(), bounds.height()), _ -> Optional.of(at));
+    }
+
+    private Edit storing(Size size, Function<Spot, Optional<Point>> position) {
+        return Edit.of("Resize " + model.element(id).map(Element::name).orElse(""), design -> {
+            Spot spot = design.diagram().spot(id).orElse(Spot.NONE);
+            return design.withDiagram(design.diagram().with(Map.of(id, spot.withAt(position.apply(spot)).withSize(size))));
+        });
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class RubberBand implements Gesture {
     public void drag(Pointer pointer) {
         Rect band = band(pointer);
         Set<ElementId> selected = new LinkedHashSet<>(adds ? before : List.of());
-        model.picture().within(band).stream().filter(id -> model.shown().show(id).isPresent()).forEach(selected::add);
+        selected.addAll(model.drawn().within(band));
         model.selection().set(selected);
         model.give(Feedback.band(band));
     }

@@ -119,7 +119,7 @@ public final class OverlayPainter {
 
     private void dragged(CanvasModel model) {
         Feedback feedback = model.feedback();
-        feedback.dragged().stream().flatMap(id -> model.picture().arrangement().find(id).stream())
+        feedback.dragged().stream().flatMap(id -> model.seen().find(id).stream())
                 .forEach(root -> frame(screen(root.bounds().moved(feedback.dx(), feedback.dy())).grown(Handles.gap(model.viewport())), Token.ACCENT, 2));
     }
 

@@ -41,6 +41,7 @@ public final class CanvasModel {
     /// A drawing grows to the right and down from its first node, and its switches appear above it. In pixels.
     private static final double BESIDE_FIRST = 40;
     private static final double ABOVE_FIRST = 72;
+    private static final int MOST_REFITS = 6;
 
     private final DesignSession session;
     private final Selection selection;
@@ -56,7 +57,7 @@ public final class CanvasModel {
     private ShownDevices seenDevices = ShownDevices.NONE;
     private View seenView = View.at(1);
     private ZoomedArrangement seen;
-    private final Framing framing = new Framing(this::extent, CanvasModel::fitting, this::moved);
+    private final Framing framing = new Framing(this::extent, this::drawnExtent, this::fitting, this::moved);
     private View view = View.at(1);
     private Feedback feedback = Feedback.NONE;
     private Optional<ElementId> hovered = Optional.empty();
@@ -105,6 +106,11 @@ public final class CanvasModel {
     /// Of the present design; a large design's picture may lag behind it for a moment.
     public Picture picture() {
         return picture;
+    }
+
+    /// The picture whose positions the design stores. Edits of positions start from it.
+    public Picture layout() {
+        return normal;
     }
 
     /// What new things are made for.
@@ -168,7 +174,7 @@ public final class CanvasModel {
         picture = probed();
         past.add(next.shown());
         framing.edited();
-        hovered = hovered.filter(id -> next.boundsOf(id).isPresent());
+        hovered = hovered.filter(id -> next.arrangement().show(id).isPresent());
         tell();
     }
 
@@ -346,8 +352,15 @@ public final class CanvasModel {
 
     /// The boxes of elements at a point of the screen, the innermost first.
     public List<Placed> hit(double screenX, double screenY) {
-        return seen().at(viewport().worldX(screenX), viewport().worldY(screenY)).stream().filter(placed -> placed.id().element().isPresent() && placed.kind() != Box.Kind.FENCE_STRIP
-                && placed.kind() != Box.Kind.TRAY).toList();
+        return drawn().at(viewport().worldX(screenX), viewport().worldY(screenY));
+    }
+
+    public DrawnBoxes drawn() {
+        return drawn(seen());
+    }
+
+    private DrawnBoxes drawn(ZoomedArrangement boxes) {
+        return new DrawnBoxes(boxes, normal.arrangement(), boxes.detail().isOverview() || picture != normal);
     }
 
     /// Where everything stands at the present zoom.
@@ -424,8 +437,26 @@ public final class CanvasModel {
                 .reduce(shown().bounds(), Rect::union);
     }
 
+    private Rect drawnExtent() {
+        return seen().detail().isOverview() ? drawn().bounds() : drawn().bounds().union(extent());
+    }
+
+    /// Notes grow as the zoom falls, so the first fit can be too close.
+    private Viewport fitting(Viewport screen, Rect all) {
+        Viewport fitted = placed(screen, all);
+        for (int i = 0; i < MOST_REFITS && all.width() > 0; i++) {
+            Rect bounds = drawn(seen().at(view.zoomed(fitted.zoom()).in(fitted.shape()))).bounds();
+            if (fitted.visible().contains(bounds)) {
+                break;
+            }
+            all = all.union(bounds);
+            fitted = placed(screen, all);
+        }
+        return fitted;
+    }
+
     /// Spare room goes to the foot, so that a panel that opens there often moves nothing.
-    private static Viewport fitting(Viewport screen, Rect all) {
+    private static Viewport placed(Viewport screen, Rect all) {
         Viewport centred = screen.fitting(all, 1);
         if (all.width() == 0) {
             return screen.zoomedTo(1);
@@ -453,20 +484,25 @@ public final class CanvasModel {
     public void frame(Collection<ElementId> ids) {
         catchUp();
         Optional<Rect> area = ids.stream().flatMap(id -> picture.arrangement().show(id).stream()).map(Placed::footprint).reduce(Rect::union);
-        if (area.isPresent() && !shows(area.get())) {
+        if (area.isPresent() && !shows(drawn().isRearranged() ? drawn().boundsOf(ids).orElse(area.get()) : area.get())) {
             Viewport fitting = viewport().fitting(area.get(), viewport().zoom());
             if (!isFitted() && fitting.zoom() < viewport().zoom()) {
                 look(fitting);
-            } else {
+            } else if (!seen().detail().isOverview()) {
                 reveal(area.get());
             }
+            follow(ids);
         }
     }
 
     /// Brings what is new into view.
     public void follow(Collection<ElementId> ids) {
         catchUp();
-        picture.boundsOf(ids).filter(area -> !shows(area)).ifPresent(this::reveal);
+        if (isFitted() && drawn().boundsOf(ids).filter(area -> !shows(area)).isPresent()) {
+            // This can change the zoom, and with it the bounds.
+            framing.keepInView();
+        }
+        drawn().boundsOf(ids).filter(area -> !shows(area)).ifPresent(this::reveal);
     }
 
     /// Tells the size of the screen. A fitted drawing follows it and the edits since the last call; any other keeps its zoom and its place.
@@ -480,7 +516,9 @@ public final class CanvasModel {
     }
 
     public void fitSelection() {
-        picture.boundsOf(selection.ids()).ifPresent(area -> look(viewport().fitting(area, 1.5)));
+        selection.ids().stream().flatMap(id -> shown().bounds(id).stream()).reduce(Rect::union)
+                .ifPresent(area -> look(viewport().fitting(area, 1.5)));
+        follow(selection.ids());
     }
 
     /// Whether nothing is drawn.

@@ -12,6 +12,7 @@ import org.quorate.layout.Rect;
 public final class Framing {
 
     private final Supplier<Rect> area;
+    private final Supplier<Rect> drawn;
     private final BiFunction<Viewport, Rect, Viewport> fitting;
     private final Consumer<Viewport> moved;
     private Viewport viewport = Viewport.of(1, 1);
@@ -26,7 +27,13 @@ public final class Framing {
     /// @param fitting returns the viewport of the same size that shows an area
     /// @param moved   receives each new viewport
     public Framing(Supplier<Rect> area, BiFunction<Viewport, Rect, Viewport> fitting, Consumer<Viewport> moved) {
+        this(area, area, fitting, moved);
+    }
+
+    /// @param drawn supplies the bounds at the present zoom, for a diagram whose layout depends on the zoom
+    public Framing(Supplier<Rect> area, Supplier<Rect> drawn, BiFunction<Viewport, Rect, Viewport> fitting, Consumer<Viewport> moved) {
         this.area = area;
+        this.drawn = drawn;
         this.fitting = fitting;
         this.moved = moved;
     }
@@ -63,12 +70,12 @@ public final class Framing {
     /// Keeps the diagram in view from now on, and moves it only as far as that requires.
     public void keepInView() {
         fitted = true;
-        Rect all = area.get();
+        Rect all = drawn.get();
         if (all.width() == 0 || viewport.visible().contains(all)) {
             return;
         }
         Viewport shifted = viewport.revealing(all);
-        if (fitting.apply(viewport, all).zoom() >= viewport.zoom() && shifted.visible().contains(all)) {
+        if (fitting.apply(viewport, area.get()).zoom() >= viewport.zoom() && shifted.visible().contains(all)) {
             move(shifted);
         } else {
             fit();

@@ -11,8 +11,8 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 
-/// The handles on the canvas: at the corners of the selected site or rack to resize it, and at the edges of the object under the pointer
-/// to draw lines. The upper right corner is left to the badge, and an edge with ports or a trunk has no handle.
+/// The handles on the canvas: at the corners of the selected site, rack or note to resize it, and at the edges of the object under the
+/// pointer to draw lines. The upper right corner is left to the badge, and an edge with ports or a trunk has no handle.
 public final class Handles {
 
     private static final double GAP_PX = 4;
@@ -22,6 +22,7 @@ public final class Handles {
     private static final double SMALL_PX = 60;
     /// How far a port reaches beyond its card, in world units.
     private static final double PORT = 3.5;
+    private static final Set<Box.Kind> RESIZABLE = EnumSet.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.NOTE);
     private static final Set<Box.Kind> WITHOUT_LINES = EnumSet.of(Box.Kind.RACK, Box.Kind.SITE_LINK, Box.Kind.NETWORK, Box.Kind.NOTE);
 
     private Handles() {
@@ -87,7 +88,7 @@ public final class Handles {
 
     private static List<Handle> corners(Placed placed) {
         Rect box = placed.bounds();
-        return (placed.kind() != Box.Kind.RACK && placed.kind() != Box.Kind.SITE) || placed.isClosed() ? List.of()
+        return !RESIZABLE.contains(placed.kind()) || placed.isClosed() ? List.of()
                 : List.of(new Handle(Use.RESIZE, -1, -1, box), new Handle(Use.RESIZE, -1, 1, box), new Handle(Use.RESIZE, 1, 1, box));
     }
 

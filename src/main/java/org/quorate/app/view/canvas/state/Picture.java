@@ -2,7 +2,6 @@ package org.quorate.app.view.canvas.state;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,21 +17,19 @@ import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.PreviousPositions;
-import org.quorate.layout.Rect;
 import org.quorate.layout.StoredPositions;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
-/// A design with its facts and where everything stands: what can be pointed at. Immutable.
+/// A design with its facts and its layout at 100 %. Immutable. What can be pointed at is in [DrawnBoxes].
 public final class Picture {
 
     private final Design design;
     private final Facts facts;
     private final Arrangement arrangement;
     private final PreviousPositions seats;
-    private final SpatialIndex<Placed> index;
     private final ZoomedArrangement full;
 
     private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
@@ -46,7 +43,6 @@ public final class Picture {
         this.arrangement = full.arrangement();
         this.seats = seats;
         this.full = full;
-        this.index = new SpatialIndex<>(arrangement.boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).toList(), Placed::bounds);
     }
 
     private static Picture arranged(Design design, Facts facts, Optional<Picture> earlier) {
@@ -111,34 +107,9 @@ public final class Picture {
         return arrangement;
     }
 
-    /// Where an element is, or what stands for it.
-    public Optional<Rect> boundsOf(ElementId id) {
-        return arrangement.bounds(id);
-    }
-
-    /// What encloses a set of elements.
-    public Optional<Rect> boundsOf(Collection<ElementId> ids) {
-        return ids.stream().flatMap(id -> boundsOf(id).stream()).reduce(Rect::union);
-    }
-
     /// Where everything stands as seen at a zoom.
     public ZoomedArrangement seen(View view) {
         return full.at(view);
-    }
-
-    /// The elements whose boxes lie within an area altogether, without those inside of others of them.
-    public Set<ElementId> within(Rect area) {
-        Set<BoxId> inside = new LinkedHashSet<>();
-        Set<ElementId> found = new LinkedHashSet<>();
-        for (Placed placed : index.in(area)) {
-            if (area.contains(placed.bounds()) && placed.kind() != Box.Kind.FENCE_STRIP) {
-                inside.add(placed.id());
-                if (!inside.contains(placed.parent())) {
-                    placed.id().element().ifPresent(found::add);
-                }
-            }
-        }
-        return found;
     }
 
     /// The box around a box that stands for an element; empty where that is the whole drawing.

@@ -9,7 +9,6 @@ import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
-import org.quorate.layout.Sizes;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteCables;
 
@@ -54,8 +53,7 @@ public record ProbeTarget(Optional<BoxId> box, Optional<Part> cable) {
         if ((placed.kind() != Box.Kind.SITE && placed.kind() != Box.Kind.RACK) || !placed.box().isOpenPlace()) {
             return true;
         }
-        Rect bounds = placed.bounds();
-        Rect header = model.seen().title(placed).orElse(new Rect(bounds.x(), bounds.y(), bounds.width(), Sizes.HEADER));
+        Rect header = model.seen().title(placed).orElseGet(() -> model.drawn().header(placed));
         return header.contains(model.viewport().worldX(x), model.viewport().worldY(y));
     }
 

@@ -71,7 +71,7 @@ final class Bench implements Chooser {
     }
 
     Rect bounds(ElementId id) {
-        return model.picture().boundsOf(id).orElseThrow();
+        return model.picture().arrangement().bounds(id).orElseThrow();
     }
 
     /// Saves as the window does, and opens the text on another canvas.

@@ -121,7 +121,7 @@ class EditingLawTest {
     }
 
     /// A design of each kind in turn.
-    private static Design start(long seed) throws IOException, UnusableFileException {
+    static Design start(long seed) throws IOException, UnusableFileException {
         return switch ((int) Math.floorMod(seed, 10L)) {
             case 0 -> Design.EMPTY;
             case 1 -> EveryKind.design();

@@ -213,8 +213,8 @@ final class RandomUser {
         Edit edit = switch (random.nextInt(4)) {
             case 0 -> Spots.fold(bench.design(), ids);
             case 1 -> Spots.lock(bench.design(), ids);
-            case 2 -> Movable.nudge(bench.model.picture(), ids, random.nextInt(80) - 40, random.nextInt(80) - 40);
-            default -> one(List.of(Alignment.values())).edit(bench.model.picture(), ids);
+            case 2 -> Movable.nudge(bench.model.layout(), ids, random.nextInt(80) - 40, random.nextInt(80) - 40);
+            default -> one(List.of(Alignment.values())).edit(bench.model.layout(), ids);
         };
         bench.model.session().commit(edit);
         return edit.label() + " " + ids;

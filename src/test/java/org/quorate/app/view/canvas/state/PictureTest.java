@@ -30,7 +30,7 @@ class PictureTest {
     @Test
     void finds_the_innermost_box_first() {
         Primitive web = design.topology().named(Primitive.class, "web-1").orElseThrow();
-        Rect bounds = picture.boundsOf(web.id()).orElseThrow();
+        Rect bounds = picture.arrangement().bounds(web.id()).orElseThrow();
         assertThat(picture.seen(View.at(1)).at(bounds.centerX(), bounds.centerY())).extracting(Placed::kind)
                 .containsExactly(Box.Kind.SERVICE, Box.Kind.VM, Box.Kind.HOST, Box.Kind.RACK, Box.Kind.SITE);
         ZoomedArrangement afar = picture.seen(View.at(0.2));
