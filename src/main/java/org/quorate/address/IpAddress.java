@@ -69,7 +69,8 @@ public record IpAddress(InetAddress value) {
         return subnet(isV4() ? 24 : 64);
     }
 
-    private IpAddress withNumber(BigInteger number) {
+    /// The address of the same family that has a number.
+    public IpAddress withNumber(BigInteger number) {
         return new IpAddress(isV4() ? InetAddresses.fromIPv4BigInteger(number) : InetAddresses.fromIPv6BigInteger(number));
     }
 

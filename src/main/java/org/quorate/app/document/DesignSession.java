@@ -14,6 +14,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.compose.consequences.Consequences;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.compose.services.AgentChange;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.model.Design;
@@ -103,7 +104,12 @@ public final class DesignSession {
     /// @return whether the edit changed something
     /// @throws IllegalStateException when called from a listener
     public boolean commit(Edit edit) {
-        return apply(Consequences.added(edit, design(), this::isNew, devices::with));
+        try {
+            return apply(Consequences.added(edit, design(), this::isNew, devices::with));
+        } catch (RefusedEdit refused) {
+            refuse("Nothing was changed. " + refused.getMessage());
+            return false;
+        }
     }
 
     /// Applies an edit that takes its values from another version of the design. They already agree with each other.

@@ -27,18 +27,20 @@ public final class Consequences {
     ///
     /// @param isNew      whether an object cannot be deployed yet, so that the values derived from its name may change
     /// @param shortForms adds what follows from the short forms of the design's file, such as a fence device for each host
+    /// @throws RefusedEdit if the addresses of a network do not fit into its new subnet
     public static Edit added(Edit edit, Design before, Predicate<ElementId> isNew, UnaryOperator<Edit> shortForms) {
         Design edited = edit.apply(before);
         Edit done = new Edit(edit.label(), edit.mergeKey(), _ -> edited, edit.assumed());
         if (edited.topology() == before.topology()) {
             return done;
         }
-        Edit completed = changesAgent(before.topology(), edited.topology()) ? ofAgents(done) : done;
+        Edit moved = NewSubnet.completed(done, before);
+        Edit completed = changesAgent(before.topology(), edited.topology()) ? ofAgents(moved) : moved;
         completed = completed.completed(RemotePlatforms::withoutEmptied).completed(SharedBmcPorts::follow);
         completed = UnitAddresses.keptTogether(completed);
         completed = Naming.keptDescriptive(completed, changedConstraints(before.topology(), edited.topology(), isNew));
         Design followed = completed.apply(before);
-        Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, edit.assumed()).then(NewLinks.added(before, followed))
+        Edit linked = new Edit(edit.label(), edit.mergeKey(), _ -> followed, moved.assumed()).then(NewLinks.added(before, followed))
                 .then(PeerStorage.added(before.topology(), followed.topology()));
         return shortForms.apply(GeneratedValues.followingInNew(before, linked, isNew));
     }

@@ -50,6 +50,12 @@ final class SharedBmcPorts {
         if (now.ports().contains(shared)) {
             return bmc.withSharedPort(Optional.of(now.ports().indexOf(shared) + 1));
         }
-        return now.ports().size() < old.ports().size() ? bmc.withSharedPort(Optional.empty()) : bmc;
+        if (now.ports().size() >= old.ports().size()) {
+            return bmc;
+        }
+        // The remaining port of a bond can have taken over its address.
+        return bmc.withSharedPort(now.ports().stream().filter(port -> shared.through().isPresent() && port.through().equals(shared
+                .through())
+                && port.network().equals(shared.network())).findFirst().map(port -> now.ports().indexOf(port) + 1));
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.address.PaddedAddress;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.AddressTexts;
 import org.quorate.finding.Trait;
 import org.quorate.model.Cluster;
 import org.quorate.model.Design;

@@ -12,6 +12,7 @@ import org.quorate.app.panel.inspector.editor.Field;
 import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.form.Forms;
 import org.quorate.compose.Verdict;
+import org.quorate.compose.consequences.NewSubnet;
 import org.quorate.compose.naming.Naming;
 import org.quorate.compose.services.AgentChange;
 import org.quorate.model.AgentName;
@@ -36,9 +37,11 @@ final class ElementEdits {
 
     /// The same change of one element or of several, as one step.
     ///
-    /// @throws IllegalArgumentException if the new name cannot be given, or several would have it
+    /// @throws IllegalArgumentException if the new name cannot be given, or several would have it, or if a subnet is too small
     static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
         Edit edit = changing(form, records, change, design);
+        // The session moves the addresses. This trial shows a refusal beside the field.
+        NewSubnet.completed(edit, design);
         return edit.assuming(AgentChange.assumed(design, edit.apply(design)));
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.rules.nodes;
+package org.quorate.analysis.addresses;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,12 +21,13 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Value;
 
 /// Visits and replaces each text of a model object that can contain an address. It omits labels, prose, secrets and version numbers.
-final class AddressTexts {
+public final class AddressTexts {
 
     private static final Set<String> NO_ADDRESS = Set.of("description", "platform", "xml", "outlet", "cibAttributes", "utilization");
     /// The names and values in these components are the administrator's own, so only a name shows that its value is an address.
     private static final Set<String> FREE_FORM = Set.of("attributes", "properties");
-    private static final Set<String> OF_HARDWARE = Set.of("address", "subnet", "port", "ports", "controller", "hypervisor");
+    private static final Set<String> OF_HARDWARE = Set.of("address", "subnet", "port", "ports", "controller", "hypervisor",
+            "interfaces", "resolves", "luns", "disks");
     private static final Pattern ADDRESS_NAME =
             Pattern.compile("(?i)addr|host|server|gateway|subnet|uname|(?<![a-z])(?:v?ip|gw|bmc)(?![a-z])");
     private static final String VERSION = "version|release|revision|firmware|(?<![a-z])(?:ver|rev|oid|image|tag|build|serial)";
@@ -36,12 +37,12 @@ final class AddressTexts {
 
     private final UnaryOperator<String> change;
 
-    AddressTexts(UnaryOperator<String> change) {
+    public AddressTexts(UnaryOperator<String> change) {
         this.change = change;
     }
 
     /// Returns the same instance if no text changes.
-    <T> T in(T object, Class<T> type) {
+    public <T> T in(T object, Class<T> type) {
         return type.cast(visit(object, false));
     }
 
@@ -49,7 +50,7 @@ final class AddressTexts {
         return switch (value) {
             case String text -> text(text);
             case ElementId _, Note _, Value.Secret _, Value.Shared _ -> value;
-            case Nv pair when pair.text().filter(AddressTexts::hasDots).isEmpty() || !mayBeAddress(pair.name(), isFreeForm) -> value;
+            case Nv pair when pair.text().filter(AddressTexts::hasSeparators).isEmpty() || !mayBeAddress(pair.name(), isFreeForm) -> value;
             case CibRule.NodeExpression test when !mayBeAddress(test.attribute(), true) -> value;
             case FencingLevel.AttributeTarget target when !mayBeAddress(target.attribute(), true) -> value;
             case Optional<?> optional when optional.isPresent() -> optional(optional, isFreeForm);
@@ -75,12 +76,12 @@ final class AddressTexts {
     }
 
     /// Rules out most texts without a regular expression.
-    private static boolean hasDots(String text) {
-        return text.indexOf('.') < text.lastIndexOf('.');
+    private static boolean hasSeparators(String text) {
+        return text.indexOf('.') < text.lastIndexOf('.') || text.indexOf(':') < text.lastIndexOf(':');
     }
 
     private String text(String text) {
-        if (!hasDots(text)) {
+        if (!hasSeparators(text)) {
             return text;
         }
         StringBuilder changed = new StringBuilder();
@@ -108,7 +109,7 @@ final class AddressTexts {
     private Map<?, ?> options(Map<?, ?> options) {
         Map<Object, Object> changed = new LinkedHashMap<>();
         options.forEach((name, value) -> {
-            boolean isVisited = hasDots(value.toString()) && mayBeAddress(name.toString(), false);
+            boolean isVisited = hasSeparators(value.toString()) && mayBeAddress(name.toString(), false);
             changed.put(name, isVisited ? visit(value, false) : value);
         });
         return changed.equals(options) ? options : changed;
