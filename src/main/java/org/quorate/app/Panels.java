@@ -63,7 +63,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         return new Panels(new PalettePanel(target, () -> work.actions().run(Command.INSERT_WORKLOAD)),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix::ofFinding,
-                        guardedFix::ofAdvice, requests.go(), work.actions(), requests.highlight(), work.goals()),
+                        guardedFix::ofAdvice, requests.go(), work.actions(), requests.highlight(), work.goals(), dialogs),
                 new PreviewPanel(work.session(), work.selection(), work.check(), work.goals(), work.store(), Formats.all(work.store()),
                         work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),

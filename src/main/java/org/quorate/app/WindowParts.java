@@ -19,8 +19,7 @@ record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs
         ExportSaving exports = new ExportSaving(work.store(), dialogs, notices);
         WorkArea area = new WorkArea(work, program, dialogs, notices, exports);
         CanvasView canvas = area.canvas();
-        EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, ids -> area.views().shown().shows(ids),
-                canvas::drawnInside, canvas::toCopy,
+        EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::drawnInside, canvas::toCopy,
                 canvas::paste, () -> area.views().shown().linkRemoval());
         ReportCommand reports = new ReportCommand(work.session(), work.store(), work.goals()::checker, work.tasks(), dialogs, notices);
         WindowModes modes =

@@ -2,7 +2,7 @@ package org.quorate.app.edit;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -20,6 +19,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.dialog.impact.ImpactDialog;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.OwnStep;
 import org.quorate.app.document.Selection;
@@ -27,12 +27,12 @@ import org.quorate.app.shell.Notices;
 import org.quorate.compose.Offer;
 import org.quorate.compose.copying.Contents;
 import org.quorate.compose.copying.Copying;
+import org.quorate.compose.impact.Impact;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.model.Scenario;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
@@ -57,19 +57,17 @@ public final class EditCommands {
     private final Selection selection;
     private final Dialogs dialogs;
     private final Notices notices;
-    private final Predicate<Collection<ElementId>> inSight;
     private final UnaryOperator<Set<ElementId>> drawnInside;
     private final Supplier<Design> toCopy;
     private final Function<Offer, Optional<String>> paste;
     private final Supplier<Optional<Edit>> link;
     private Optional<Path> file = Optional.empty();
 
-    /// @param inSight whether all of these are in sight on the canvas
-    /// @param drawnInside what is drawn inside of these there
+    /// @param drawnInside what is drawn inside of these on the canvas
     /// @param toCopy  the design with the positions that are shown inside the selection
     /// @param paste   puts what is pasted where the user points, or says why not
     /// @param link    removes the link that is selected there
-    public EditCommands(DesignSession session, Selection selection, Dialogs dialogs, Notices notices, Predicate<Collection<ElementId>> inSight,
+    public EditCommands(DesignSession session, Selection selection, Dialogs dialogs, Notices notices,
                         UnaryOperator<Set<ElementId>> drawnInside, Supplier<Design> toCopy, Function<Offer, Optional<String>> paste,
                         Supplier<Optional<Edit>> link) {
         this.paste = paste;
@@ -77,7 +75,6 @@ public final class EditCommands {
         this.selection = selection;
         this.dialogs = dialogs;
         this.notices = notices;
-        this.inSight = inSight;
         this.drawnInside = drawnInside;
         this.toCopy = toCopy;
         this.link = link;
@@ -224,50 +221,51 @@ public final class EditCommands {
     private void delete() {
         Optional<Edit> removal = link.get();
         if (removal.isPresent()) {
-            if (!session.commit(removal.get())) {
+            Optional<Impact> impact = new ImpactDialog(session, dialogs).ask(removal.get(), List.of());
+            if (impact.isPresent() && !session.commit(impact.get().edit())) {
                 notices.say("This diagram line cannot be deleted: it shows a setting of the objects it connects. Edit those objects in the inspector.");
             }
             return;
         }
-        Contents contents = Contents.of(session.design(), selection.ids());
+        Design design = session.design();
+        Deletion deletion = Deletion.of(design, selection.ids());
+        Contents contents = Contents.of(design, deletion.chosen());
         Optional<String> question = Deletion.question(contents);
         if (question.isEmpty()) {
-            askAboutMuch();
+            if (!deletion.isWorthAsking() || dialogs.confirm(deletion.question(), effects(deletion, deletion.edit()), deletion.verb())) {
+                delete(deletion, deletion.edit());
+            }
             return;
         }
         String placesOnly = Deletion.placesOnly(contents);
-        String answer = dialogs.choose(question.get(), 
-                Deletion.of(session.design(), Contents.with(session.design(), selection.ids())).besides(contents), List.of(WITH_CONTENTS, placesOnly, "Cancel"));
+        Edit whole = Edit.remove(deletion.edit().label(), List.copyOf(Contents.with(design, deletion.chosen())));
+        String answer = dialogs.choose(question.get(), effects(deletion, whole), List.of(WITH_CONTENTS, placesOnly, "Cancel"));
         if (answer.equals(WITH_CONTENTS)) {
-            deleteWithContents();
+            delete(deletion, whole);
         } else if (answer.equals(placesOnly)) {
-            Deletion deletion = Deletion.of(session.design(), selection.ids());
-            delete(deletion, new Edit(deletion.edit().label(), Optional.empty(), contents.moveOut().then(deletion.edit()).change()));
+            delete(deletion, Edit.of(deletion.edit().label(), contents.moveOut().then(deletion.edit()).change()));
         }
     }
 
-    private void deleteWithContents() {
-        Deletion named = Deletion.of(session.design(), selection.ids());
-        Deletion whole = Deletion.of(session.design(), Contents.with(session.design(), selection.ids()));
-        delete(whole, new Edit(named.edit().label(), Optional.empty(), whole.edit().change()));
-    }
-
-    private void askAboutMuch() {
-        Deletion deletion = Deletion.of(session.design(), selection.ids());
-        if (!deletion.isWorthAsking(inSight.test(deletion.all())) || dialogs.confirm(deletion.question(), deletion.consequence(), deletion.verb())) {
-            delete(deletion, deletion.edit());
-        }
+    private String effects(Deletion deletion, Edit edit) {
+        Impact impact = Impact.of(session.design(), session.facts(), edit, deletion.chosen());
+        List<String> sentences = new ArrayList<>(impact.effects());
+        sentences.add(impact.question().isPresent() ? "The next question lets you change some of this" : "You can undo this");
+        return ImpactDialog.text(sentences);
     }
 
     private void delete(Deletion deletion, Edit edit) {
-        OwnStep done = OwnStep.commit(session, edit);
-        List<String> left = session.design().scenarios().stream().map(Scenario::name).toList();
-        List<String> scenarios = deletion.design().scenarios().stream().map(Scenario::name).filter(name -> !left.contains(name))
-                .map(name -> "“" + name + "”").toList();
-        if (deletion.design().topology().elements().size() - session.design().topology().elements().size() > 1 || !scenarios.isEmpty()) {
-            notices.say(DELETED, deletion.named(session.design()) + " deleted" + (scenarios.isEmpty() ? "."
-                            : ", and " + Count.of(scenarios.size(), "scenario") + " that can no longer be simulated: " + Names.listed(scenarios, 3) + "."),
-                    Map.of("Undo", done::takeBack));
+        Optional<Impact> impact = new ImpactDialog(session, dialogs).ask(edit, deletion.chosen());
+        if (impact.isEmpty()) {
+            return;
+        }
+        OwnStep done = OwnStep.commit(session, impact.get().edit());
+        List<String> effects = impact.get().effects(session.design(), session.facts());
+        if (!effects.isEmpty()) {
+            Map<String, Runnable> answers = new LinkedHashMap<>();
+            answers.put("Undo", done::takeBack);
+            answers.put("OK", () -> { });
+            notices.offer(DELETED, deletion.what() + " deleted. " + ImpactDialog.text(effects), answers);
         }
     }
 }

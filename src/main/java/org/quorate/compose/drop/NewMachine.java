@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Reconnection;
 import org.quorate.analysis.Remote;
@@ -14,6 +16,7 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
@@ -30,6 +33,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Switch;
@@ -62,7 +66,7 @@ public final class NewMachine {
     Verdict clusterNode(Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Machine machine) {
             return spare(machine, MachineRole.MEMBER).orElseGet(() -> Verdict.of(named(Offer.adding("Use " + machine.name() + " as cluster node",
-                    machine.name() + " becomes a cluster node with 1 vote", List.of(node(fresh.forNode(machine.name()), machine.id(), addresses()))))));
+                    machine.name() + " becomes a cluster node with 1 vote", List.of(node(fresh.forNode(machine.name()), machine.id(), addresses(machine)))))));
         }
         Optional<Element> place = onto.flatMap(draft::placeOf);
         if (onto.isPresent() && place.isEmpty()) {
@@ -149,7 +153,8 @@ public final class NewMachine {
     /// Source: Pacemaker Remote, "Remote Nodes"; the times are what `pcs cluster node add-remote` writes
     Primitive connection(String name, ElementId machine) {
         List<String> row = draft.all(Primitive.class).filter(Primitive::isRemoteConnection).flatMap(p -> p.parameter("server").stream()).toList();
-        return connection(fresh.id(Primitive.class, name), name, machine, fresh.address(row), draft.all(ClusterNode.class).count());
+        Optional<String> server = portAddress(machine).or(() -> fresh.address(row));
+        return connection(fresh.id(Primitive.class, name), name, machine, server, draft.all(ClusterNode.class).count());
     }
 
     static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server, long clusterNodes) {
@@ -160,6 +165,23 @@ public final class NewMachine {
                 List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")), Operation.of("start", "0s", Map.of("timeout", "60s")),
                         Operation.of("stop", "0s", Map.of("timeout", "60s"))),
                 Optional.of(machine), Optional.empty(), Foreign.NONE);
+    }
+
+    /// The address of a machine that suits a connection best; empty if its ports have none.
+    Optional<String> portAddress(ElementId machine) {
+        return draft.find(machine, Machine.class).flatMap(new ConnectionPorts(draft.topology())::portAddress);
+    }
+
+    /// The address that a machine's port has in the network of a corosync link.
+    Optional<String> portAddress(Machine machine, int link) {
+        return draft.facts().links().network(link).stream().flatMap(network -> Ports.on(machine, network).stream())
+                .flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain).findFirst();
+    }
+
+    /// The same as [#addresses()] for a machine that exists. The addresses of its ports come first.
+    List<String> addresses(Machine machine) {
+        List<String> next = addresses();
+        return IntStream.range(0, next.size()).mapToObj(link -> portAddress(machine, link).orElse(next.get(link))).toList();
     }
 
     /// One for each corosync link, each following those that the nodes have on it.

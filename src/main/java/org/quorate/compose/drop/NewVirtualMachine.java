@@ -77,10 +77,13 @@ final class NewVirtualMachine {
         String name = fresh.next(draft.facts().nodes().of(Node.Kind.GUEST).map(Node::name), "guest1");
         VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
         List<Nv> remote = new ArrayList<>(List.of(Nv.of("remote-node", name)));
-        List<String> row = draft.all(Primitive.class).flatMap(primitive -> primitive.meta("remote-addr").stream()).toList();
-        fresh.address(row).ifPresent(address -> remote.add(Nv.of("remote-addr", address)));
+        nextGuestAddress(fresh).ifPresent(address -> remote.add(Nv.of("remote-addr", address)));
         Primitive resource = resource(fresh, fresh.wanted("vm-" + name), vm, remote);
         return managed(fresh, vm, resource, node, "guest node that can run services");
+    }
+
+    Optional<String> nextGuestAddress(Fresh fresh) {
+        return fresh.address(draft.all(Primitive.class).flatMap(primitive -> primitive.meta("remote-addr").stream()).toList());
     }
 
     private Offer opaque(Optional<Node> node) {

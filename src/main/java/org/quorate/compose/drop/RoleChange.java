@@ -1,30 +1,38 @@
 package org.quorate.compose.drop;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Locations;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Reconnection;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.services.Location;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Host;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resource;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
-import org.quorate.text.Names;
 
 /// Gives a host or VM another role in the cluster. A node that stays a node keeps its name, and so its attributes, fence devices, levels
 /// and constraints.
@@ -52,7 +60,7 @@ public final class RoleChange {
                 : List.of(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
     }
 
-    /// The offer's sentence also names the other objects that are deleted.
+    /// [org.quorate.compose.impact.Impact] completes the offer's edit, and tells what else it changes.
     ///
     /// @param wanted one of [#roles]
     public static Verdict of(Design design, Facts facts, Machine machine, MachineRole wanted) {
@@ -75,6 +83,9 @@ public final class RoleChange {
 
     /// The new object of a node is added before its old one is deleted, so that the references to the node stay.
     private Offer offer(MachineRole wanted) {
+        if (role.isManaged() && !wanted.isManaged()) {
+            standOnPreferredHost();
+        }
         if (role == MachineRole.OPAQUE && !wanted.isManaged()) {
             remove(before.resourceOf(machine).orElseThrow().id());
         }
@@ -90,10 +101,56 @@ public final class RoleChange {
         if (node.isPresent() && !(role.isManaged() && wanted.isManaged())) {
             remove(node.get().element());
         }
+        node.flatMap(old -> draft.facts().nodes().find(old.name())).ifPresent(this::removeUselessPreferences);
+        List<Assumed> intervals = followClusterSize();
         Design result = draft.design();
         String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(machine.name())
                 : "Convert %s to %s".formatted(machine.name(), wanted.term());
-        return new Offer(effect(wanted), Edit.of(label, _ -> result), List.of(machine.id()));
+        return new Offer(effect(wanted), Edit.of(label, _ -> result).assuming(intervals), List.of(machine.id()));
+    }
+
+    /// A VM that the cluster no longer starts needs a host of its own.
+    private void standOnPreferredHost() {
+        Locations locations = before.facts().locations();
+        Primitive resource = before.resourceOf(machine).orElseThrow();
+        Optional<Host> host = locations.preferred(resource).stream()
+                .max(Comparator.comparingInt(each -> locations.score(resource, each).orElse(0)))
+                .flatMap(each -> before.topology().find(each.machine(), Host.class));
+        if (host.isPresent() && machine instanceof VirtualMachine vm) {
+            put(vm.withHost(host.map(Host::id)));
+        }
+    }
+
+    /// The default `reconnect_interval` depends on the number of cluster nodes. The connections of an imported cluster keep theirs.
+    private List<Assumed> followClusterSize() {
+        String old = ReconnectDefaults.interval(before.all(ClusterNode.class).count());
+        String now = ReconnectDefaults.interval(draft.all(ClusterNode.class).count());
+        List<Primitive> following = draft.all(Primitive.class).filter(Primitive::isRemoteConnection)
+                .filter(each -> !old.equals(now) && each.parameter(Reconnection.INTERVAL).equals(Optional.of(old)))
+                .filter(each -> !DesignOrigin.isImported(before.topology()) || each.machine().equals(Optional.of(machine.id()))).toList();
+        for (Primitive connection : following) {
+            put(connection.withInstanceAttributes(
+                    NvSet.with(connection.instanceAttributes(), Reconnection.INTERVAL, Optional.of(Value.of(now)))));
+        }
+        return following.stream().map(each -> new Assumed(Reconnection.INTERVAL, now + " for " + each.name())).toList();
+    }
+
+    /// A resource cannot prefer a node that its new role bans it from.
+    private void removeUselessPreferences(Node changed) {
+        Facts facts = draft.facts();
+        List<ElementId> useless = new ArrayList<>();
+        for (Resource resource : facts.resources().topLevel().filter(each -> !facts.locations().allows(each, changed)).toList()) {
+            if (before.facts().resources().find(resource.name()).filter(old -> before.facts().locations().allows(old, node.orElseThrow()))
+                    .isPresent()) {
+                useless.addAll(preferences(resource, changed));
+            }
+        }
+        apply(Edit.remove("", useless));
+    }
+
+    private List<ElementId> preferences(Resource resource, Node preferred) {
+        return new Location(draft, resource.name(), draft.fresh()).onNode(preferred.name())
+                .filter(each -> each.place() instanceof LocationConstraint.OnNode on && on.score().orZero() >= 0).map(Element::id).toList();
     }
 
     private void addClusterNode() {
@@ -103,13 +160,14 @@ public final class RoleChange {
         }
         String name = node.get().name();
         NewMachine machines = new NewMachine(draft);
-        List<String> addresses = new ArrayList<>(machines.addresses());
-        address().filter(known -> !known.equals(name)).ifPresent(known -> {
-            if (!addresses.isEmpty()) {
-                addresses.removeFirst();
-            }
-            addresses.addFirst(known);
-        });
+        List<String> addresses = new ArrayList<>(machines.addresses(machine));
+        address().filter(known -> !known.equals(name) && (addresses.isEmpty() || machines.portAddress(machine, 0).isEmpty())).ifPresent(
+                known -> {
+                    if (!addresses.isEmpty()) {
+                        addresses.removeFirst();
+                    }
+                    addresses.addFirst(known);
+                });
         ClusterNode member = machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
                 .withUtilization(before.facts().nodes().utilization(name));
         put(RemotePlatforms.carriedTo(member, before.topology().named(RemoteNodeEntry.class, name)));
@@ -136,11 +194,24 @@ public final class RoleChange {
             resource = draft.resourceOf(machine).orElseThrow();
         }
         List<NvSet> meta = NvSet.with(resource.metaAttributes(), "remote-node", Optional.of(Value.of(nodeName())));
-        if (address().isPresent()) {
-            meta = NvSet.with(meta, "remote-addr", address().map(Value::of));
+        Optional<String> address = node.isPresent() ? address()
+                : new NewMachine(draft).portAddress(machine.id()).or(() -> new NewVirtualMachine(draft).nextGuestAddress(draft.fresh()));
+        if (address.isPresent()) {
+            meta = NvSet.with(meta, "remote-addr", address.map(Value::of));
         }
+        leaveRemoteNodes(resource);
         put(resource.withMetaAttributes(meta));
         keepAttributes();
+    }
+
+    /// Pacemaker runs the VM of a guest node only on cluster nodes.
+    private void leaveRemoteNodes(Primitive resource) {
+        List<ElementId> onRemotes = draft.facts().locations().allowed(resource).stream().filter(each -> !each.isClusterNode())
+                .flatMap(remote -> preferences(resource, remote).stream()).toList();
+        if (!onRemotes.isEmpty()) {
+            apply(Edit.remove("", onRemotes));
+            put(new Location(draft, resource.name(), draft.fresh()).onClusterNodes());
+        }
     }
 
     private void addManagedVm() {
@@ -166,7 +237,8 @@ public final class RoleChange {
         VirtualMachine vm = (VirtualMachine) machine;
         NewRoles roles = new NewRoles(draft.design(), draft.facts());
         List<Element> added = new ArrayList<>(roles.management(vm));
-        Primitive resource = (Primitive) added.getFirst();
+        Primitive resource = Location.sticky(draft, (Primitive) added.getFirst());
+        added.set(0, resource);
         vm.host().flatMap(before.facts().nodes()::on).filter(Node::isClusterNode)
                 .ifPresent(host -> added.add(roles.preference(resource.name(), host.name())));
         added.add(vm.withHost(Optional.empty()).withZone(Optional.empty()));
@@ -197,11 +269,7 @@ public final class RoleChange {
     }
 
     private String effect(MachineRole wanted) {
-        String becomes =
-                machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
-        List<String> deleted = before.topology().elements().stream().filter(each -> !draft.topology().elements().contains(each.id()))
-                .map(Element::name).filter(name -> !name.equals(node.map(Node::name).orElse(machine.name()))).toList();
-        return deleted.isEmpty() ? becomes : becomes + ". Deleted: " + Names.listed(deleted, 6);
+        return machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
     }
 
     private void put(Element... elements) {

@@ -50,9 +50,9 @@ public final class GeneratedValues {
     /// Completes a rename, and reports each value that follows in the given design.
     static Edit following(Design design, Edit renaming) {
         List<Assumed> assumed =
-                followed(design.topology(), renaming.apply(design).topology(), false).stream().map(Followed::assumed).toList();
+                followed(design.topology(), renaming.apply(design).topology()).stream().map(Followed::assumed).toList();
         return renaming.completed((before, after) -> Edit
-                .put("", followed(before.topology(), after.topology(), false).stream().map(Followed::element).toList()).apply(after))
+                .put("", followed(before.topology(), after.topology()).stream().map(Followed::element).toList()).apply(after))
                 .assuming(assumed);
     }
 
@@ -60,7 +60,7 @@ public final class GeneratedValues {
     public static Edit followingInNew(Design before, Edit edit, Predicate<ElementId> isNew) {
         Design after = edit.apply(before);
         List<Followed> followed =
-                followed(before.topology(), after.topology(), true).stream().filter(each -> isNew.test(each.element().id())).toList();
+                followed(before.topology(), after.topology()).stream().filter(each -> isNew.test(each.element().id())).toList();
         if (followed.isEmpty()) {
             return edit;
         }
@@ -75,18 +75,17 @@ public final class GeneratedValues {
     private record Followed(Element element, Assumed assumed) {
     }
 
-    /// @param inAnyFolder whether a definition outside the folder of libvirt follows too
-    private static List<Followed> followed(Topology before, Topology after, boolean inAnyFolder) {
+    private static List<Followed> followed(Topology before, Topology after) {
         List<Followed> followed = new ArrayList<>();
-        after.all(Primitive.class).forEach(resource -> followedFile(resource, before, after, inAnyFolder).ifPresent(followed::add));
+        after.all(Primitive.class).forEach(resource -> followedFile(resource, before, after).ifPresent(followed::add));
         after.all(Bundle.class).forEach(
                 bundle -> before.find(bundle.id(), Bundle.class).flatMap(old -> followedImage(old, bundle)).ifPresent(followed::add));
         return followed;
     }
 
-    /// Two resources must not get the same definition.
-    private static Optional<Followed> followedFile(Primitive resource, Topology before, Topology after, boolean inAnyFolder) {
-        String folder = folder(resource).filter(_ -> inAnyFolder).orElse(LIBVIRT_FOLDER);
+    /// A definition stays in its folder. Two resources must not get the same one.
+    private static Optional<Followed> followedFile(Primitive resource, Topology before, Topology after) {
+        String folder = folder(resource).orElse(LIBVIRT_FOLDER);
         Optional<String> old = before.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name(), folder));
         return after.find(resource.machine(), VirtualMachine.class).map(vm -> domainFile(vm.name(), folder))
                 .filter(path -> old.isPresent() && !old.get().equals(path) && resource.parameter(CONFIG).equals(old))

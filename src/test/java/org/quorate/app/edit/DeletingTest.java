@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -45,8 +45,6 @@ class DeletingTest {
         Design before = window.design();
         ElementId node = before.topology().named(Host.class, "node1").orElseThrow().id();
         window.select(node);
-        String verb = Deletion.of(before, List.of(node)).verb();
-        window.dialogs().willAnswer(verb, verb);
         Frames.after(() -> {
             window.actions().run(Command.DELETE);
             window.actions().run(Command.INSERT_NOTE);
@@ -80,7 +78,7 @@ class DeletingTest {
         assertThat(window.session().steps()).containsExactly("Delete rack-a");
         window.run(Command.UNDO);
         window.select(rack.id());
-        window.dialogs().willAnswer("Delete with contents");
+        window.dialogs().willAnswer("Delete with contents", "Move backup-1");
         window.run(Command.DELETE);
         assertThat(window.design().topology().find(node)).isEmpty();
         assertThat(window.session().steps()).containsExactly("Delete rack-a");
@@ -92,19 +90,16 @@ class DeletingTest {
                 host -> host.withPlace(Optional.of(ElementId.of("rack-c")))));
         window.select(ElementId.of("rack-a"));
         window.run(Command.DELETE);
-        assertThat(window.dialogs().asked().getLast()).contains("It also disconnects the power of remote1.");
+        assertThat(window.dialogs().asked().getLast()).contains("remote1 loses a power connection.");
     }
 
     @Test
-    void theNoteNamesWhatWentAsFarAsALineHasRoom() {
-        Design design = Designs.cluster().hosts(30).fence("ipmi3", "fence_ipmilan", "node3").design();
-        assertThat(named(Deletion.of(design, List.of(Designs.id("node3"))))).isEqualTo("node3 and ipmi3");
-        assertThat(named(Deletion.of(design, design.topology().all(Host.class).map(Host::id).toList()))).startsWith("host1, host2, ")
-                .endsWith(" more").hasSizeLessThanOrEqualTo(80);
-    }
-
-    private static String named(Deletion deletion) {
-        return deletion.named(deletion.edit().apply(deletion.design()));
+    void theQuestionAboutARackNamesAllThatWouldGo(TestWindow window) throws Exception {
+        window.open(FixedDesigns.named("three-node-remotes-guests"));
+        window.select(ElementId.of("rack-b"));
+        window.run(Command.DELETE);
+        assertThat(window.dialogs().asked().getLast()).contains("backup-2 move to node3", "Also deleted: pdu-b1", "node2", "remote2",
+                " scenario");
     }
 
     @Test

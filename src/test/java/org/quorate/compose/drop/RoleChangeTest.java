@@ -15,6 +15,7 @@ import org.quorate.analysis.MachineRole;
 import org.quorate.compose.Offer;
 import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
+import org.quorate.compose.impact.Impact;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.ClusterNode;
@@ -56,8 +57,11 @@ class RoleChangeTest {
 
     @Test
     void aMachineThatLeavesTheClusterNamesWhatIsDeleted() {
-        assertThat(change(Room.design(), id("node1"), MachineRole.OUTSIDE).sentence())
-                .startsWith("node1 is now outside the cluster. Deleted: ").contains("fence-node1");
+        Design design = Room.design();
+        Offer offer = change(design, id("node1"), MachineRole.OUTSIDE).choices().getFirst();
+
+        assertThat(offer.effect()).isEqualTo("node1 is now outside the cluster");
+        assertThat(Impact.of(design, facts(design), offer.edit(), offer.shows()).effects()).contains("Also deleted: fence-node1");
     }
 
     @Test

@@ -40,10 +40,17 @@ class GeneratedValuesTest {
     }
 
     @Test
-    void aChosenDefinitionStays() {
-        Design chosen = ResourceRemedy.setParameter(get(drawn, Primitive.class, "vm-guest1"), "config", "/srv/guest1.xml").apply(drawn);
+    void aDefinitionInAnotherFolderFollowsToo() {
+        Design shared = ResourceRemedy.setParameter(get(drawn, Primitive.class, "vm-guest1"), "config", "/srv/guest1.xml").apply(drawn);
 
-        assertThat(config(edit(Naming.of(chosen, guest, "imap")).apply(chosen), "vm-imap")).isEqualTo("/srv/guest1.xml");
+        assertThat(config(edit(Naming.of(shared, guest, "imap")).apply(shared), "vm-imap")).isEqualTo("/srv/imap.xml");
+    }
+
+    @Test
+    void aChosenDefinitionStays() {
+        Design chosen = ResourceRemedy.setParameter(get(drawn, Primitive.class, "vm-guest1"), "config", "/srv/mail.xml").apply(drawn);
+
+        assertThat(config(edit(Naming.of(chosen, guest, "imap")).apply(chosen), "vm-imap")).isEqualTo("/srv/mail.xml");
     }
 
     @Test

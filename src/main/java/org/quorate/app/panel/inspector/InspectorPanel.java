@@ -29,6 +29,7 @@ import org.quorate.agents.InstalledAgents;
 import org.quorate.analysis.Lazy;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.GoalTask;
@@ -125,7 +126,7 @@ public final class InspectorPanel implements Panel {
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
                           BiConsumer<Finding, Fix> remedy, Consumer<Fix> advice, Consumer<ElementId> go, Actions actions,
-                          Consumer<List<PathTrace>> highlight, GoalTask goals) {
+                          Consumer<List<PathTrace>> highlight, GoalTask goals, Dialogs dialogs) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -142,7 +143,7 @@ public final class InspectorPanel implements Panel {
         nodeSections = new NodeSections(session, tasks, actions, go);
         dependsOn = new DependsOnSection(tasks, actions, highlight, goals);
         Region slack = new Region();
-        role = new RoleField(session, selection);
+        role = new RoleField(session, selection, dialogs);
         fields.getChildren().addAll(identity, fencing, summary, resources.typeNode(), parameters, resources.node(), body);
         scroll.setContent(new VBox(head, locks, new VBox(slack, fields), dependsOn.node(), explanation.node(), explanations));
         anchor = new ScrollAnchor(scroll, slack);

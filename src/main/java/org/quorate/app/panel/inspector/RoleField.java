@@ -1,5 +1,7 @@
 package org.quorate.app.panel.inspector;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -7,14 +9,18 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.MachineRole;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.dialog.impact.ImpactDialog;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.panel.inspector.editor.Editor;
 import org.quorate.app.panel.inspector.editor.FormRows;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.compose.drop.RoleChange;
+import org.quorate.compose.impact.Impact;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -25,13 +31,15 @@ final class RoleField implements Editor<Machine> {
 
     private final DesignSession session;
     private final Selection selection;
+    private final ImpactDialog questions;
     private final MenuButton button = new MenuButton();
     private final Label result = Labels.wrapped("", "muted");
     private final VBox row;
     private Design resultAppliesTo = Design.EMPTY;
     private Optional<ElementId> shown = Optional.empty();
 
-    RoleField(DesignSession session, Selection selection) {
+    RoleField(DesignSession session, Selection selection, Dialogs dialogs) {
+        questions = new ImpactDialog(session, dialogs);
         this.session = session;
         this.selection = selection;
         button.setId("field-role");
@@ -78,13 +86,22 @@ final class RoleField implements Editor<Machine> {
 
     private void change(Machine machine, MachineRole role) {
         Verdict verdict = RoleChange.of(session.design(), session.facts(), machine, role);
-        if (verdict instanceof Verdict.Offers offers) {
-            session.commit(offers.best().edit());
-            selection.set(machine.id());
-        }
+        String outcome = verdict instanceof Verdict.Offers offers ? commit(machine, offers.best()) : verdict.sentence() + ".";
         resultAppliesTo = session.design();
-        result.setText(verdict.sentence() + ".");
+        result.setText(outcome);
         button.requestFocus();
+    }
+
+    /// Returns what has happened.
+    private String commit(Machine machine, Offer offer) {
+        Optional<Impact> impact = questions.ask(offer.edit(), List.of(machine.id()));
+        if (impact.isEmpty() || !session.commit(impact.get().edit())) {
+            return machine.name() + " keeps its role.";
+        }
+        selection.set(machine.id());
+        List<String> sentences = new ArrayList<>(List.of(offer.effect()));
+        sentences.addAll(impact.get().effects(session.design(), session.facts()));
+        return ImpactDialog.text(sentences);
     }
 
     /// The role's name in the palette.

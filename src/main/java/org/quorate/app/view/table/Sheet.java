@@ -8,12 +8,17 @@ import javafx.scene.Node;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Nodes;
+import org.quorate.app.dialog.impact.ImpactDialog;
+import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Cards;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.grid.EditableGrid;
 import org.quorate.app.widget.grid.GridLook;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
+import org.quorate.compose.impact.Impact;
 import org.quorate.compose.table.CellFindings;
 import org.quorate.compose.table.CellRange;
 import org.quorate.compose.table.DesignTable;
@@ -25,6 +30,8 @@ import org.quorate.compose.table.TableOptions;
 import org.quorate.compose.table.VisibleTable;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
 /// One table of the design with its message line. Commits its edits and shares its selection with the window.
@@ -149,13 +156,27 @@ final class Sheet extends VBox {
             boolean committed = false;
             if (!edit.changed().isEmpty()) {
                 Design after = edit.table().design();
-                committed = !after.equals(context.session().design()) && context.session().commit(Edit.of(report.label(), _ -> after));
+                committed = !after.equals(context.session().design()) && commit(Edit.of(report.label(), _ -> after));
                 if (!committed) {
                     reload();
                 }
             }
             messages.edited(report, edit.changed(), committed);
             showMessages();
+        }
+
+        /// A new role asks the same questions as in the inspector.
+        private boolean commit(Edit edit) {
+            DesignSession session = context.session();
+            Nodes before = session.facts().nodes();
+            Topology edited = edit.apply(session.design()).topology();
+            Nodes after = Facts.of(edited).nodes();
+            List<ElementId> converted = session.design().topology().all(Machine.class).map(Machine::id)
+                    .filter(machine -> before.role(machine) != after.role(machine)).toList();
+            if (converted.isEmpty()) {
+                return session.commit(edit);
+            }
+            return new ImpactDialog(session, context.dialogs()).ask(edit, converted).map(Impact::edit).map(session::commit).orElse(false);
         }
 
         @Override

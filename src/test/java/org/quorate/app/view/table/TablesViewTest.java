@@ -127,6 +127,22 @@ class TablesViewTest {
     }
 
     @Test
+    void aNewRoleAsksAboutTheServicesOfTheGuest(TestWindow window) {
+        window.fire("#table-tab-machines");
+        window.fire("#table-part-vms");
+        EditableGrid<DesignTable> grid = grid(window, "vms");
+        go(grid, at(grid, "guest1", "role"));
+        window.dialogs().willAnswer("Delete web-1");
+        window.interact(() -> Copied.text("managed VM"));
+        window.push(KeyCode.SHORTCUT, KeyCode.V);
+        window.fire("#table-part-hosts");
+
+        assertThat(primitive(window, "vm-guest1").guestNode()).isEmpty();
+        assertThat(window.design().topology().named(Primitive.class, "web-1")).isEmpty();
+        assertThat(window.session().steps()).hasSize(1);
+    }
+
+    @Test
     void aPasteIsOneStepThatAddsRowsAndReportsRejectedValuesAndConflicts(TestWindow window) throws TimeoutException {
         EditableGrid<DesignTable> grid = grid(window, "resources");
         Design before = window.design();
