@@ -114,6 +114,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
                 actions().run(Command.WHAT_IF_MODE);
             }
             actions().run(Command.VIEW_HARDWARE);
+            actions().run(Command.OVERLAY_NONE);
             window.work().store().begin(Design.EMPTY);
             Region export = window.parts().area().panels().preview().content();
             ((ToggleButton) export.lookup("#export-commands")).fire();

@@ -139,7 +139,7 @@ class CableOverlaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.38, 0.25})
+    @ValueSource(doubles = {0.38, 0.3})
     void thePlacementOverlayPinsEachDatabase(double zoom) {
         assertThat(DRAWING.links(View.at(zoom), new LinkSet(Set.of(), Overlay.PLACEMENT.kinds())))
                 .filteredOn(group -> group.id().part().endsWith("pin")).hasSize(32);

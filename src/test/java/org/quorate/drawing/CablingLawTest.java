@@ -7,16 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.ProofSize;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Scene;
@@ -31,7 +35,10 @@ import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.layout.cables.CableLine;
+import org.quorate.layout.cables.LineGaps;
 import org.quorate.model.Design;
+import org.quorate.model.Diagram.Spot;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -65,7 +72,8 @@ class CablingLawTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void holdsForRandomDesigns(long seed) throws Exception {
-        new Reading(DesignText.parse("random.yaml", RandomCabling.design(seed)).design()).check();
+        Scene plain = Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
+        new Reading(seed % 4 < 2 ? plain.withPortLabels() : plain).check();
     }
 
     @Tag("full")
@@ -78,7 +86,27 @@ class CablingLawTest {
     @ParameterizedTest
     @MethodSource("samples")
     void holdsForTheSamples(Path file) throws Exception {
-        new Reading(DesignText.parse(file.toString(), Files.readString(file)).design()).check();
+        Scene plain = Scene.of(DesignText.parse(file.toString(), Files.readString(file)).design());
+        new Reading(plain).check();
+        new Reading(plain.withPortLabels()).check();
+    }
+
+    /// The switches of a school were dragged left, and its filer above the nodes. The trunk to the second rack passes the filer's cables.
+    @ParameterizedTest
+    @CsvSource({"396, 125, 234, 258, 624, 44", "363, 107, 217, 267, 591, 29", "406, 119, 207, 239, 684, 42"})
+    void aTrunkNeverCrossesItself(int firstSwitch, int filer, int node, int rack, int secondSwitch, int secondSwitchTop) throws Exception {
+        Design school = DesignFile.read(Path.of("src/test/resources/cases/meeting/full.yaml")).design();
+        Map<ElementId, Spot> dragged = new HashMap<>();
+        Map.of("sw-1", Spot.at(firstSwitch, 20), "sw-1-2", Spot.at(secondSwitch, secondSwitchTop), "san-1", Spot.at(46, filer), "node1",
+                Spot.at(46, node), "node2", Spot.at(46, 460), "node3", Spot.at(46, 720), "rack-2", Spot.at(984, rack))
+                .forEach((id, spot) -> dragged.put(ElementId.of(id), spot));
+        Scene scene = Scene.of(school.withDiagram(school.diagram().with(dragged)));
+
+        List<CableLine> trunk = scene.seen(View.at(1)).cables().stream()
+                .filter(line -> line.kind() == CableLine.Kind.TRUNK && line.lead().switchName().equals(Optional.of("sw-1"))).toList();
+        LineGaps crossings = new LineGaps(trunk);
+        assertThat(trunk).isNotEmpty().allSatisfy(line -> assertThat(crossings.in(line.points())).isEmpty());
+        new Reading(scene).check();
     }
 
     /// Returns the ports of an object from the top. A BMC may have none.
@@ -103,9 +131,9 @@ class CablingLawTest {
         private final LineReader reader;
         private final List<Placed> boxes;
 
-        Reading(Design design) {
-            topology = design.topology();
-            scene = Scene.of(design);
+        Reading(Scene scene) {
+            this.scene = scene;
+            topology = scene.topology();
             list = new Drawing(scene, FONTS).list(View.at(1), LinkSet.NONE);
             reader = new LineReader(list);
             boxes = scene.seen(View.at(1)).boxes();
@@ -171,7 +199,7 @@ class CablingLawTest {
                 reached.removeIf(id -> scene.arrangement().find(id).orElseThrow().box().isOpenPlace());
                 assertThat(reached).as("switches of a port of %s", box.id()).hasSizeLessThan(2);
                 String target = reached.stream().map(BoxId::toString).findFirst().orElse(OPEN);
-                reached.forEach(id -> topology.find(id.element(), Switch.class)
+                reached.forEach(id -> topology.find(id.element(), Switch.class).filter(_ -> scene.arrangement().labelsPorts())
                         .ifPresent(device -> assertThat(label(box, square)).endsWith(" → " + device.name())));
                 for (int i = 0; i < count(box, square); i++) {
                     read.add(target);
@@ -180,7 +208,9 @@ class CablingLawTest {
             List<String> stated = topology.all(Element.class)
                     .filter(element -> scene.arrangement().show(element.id()).equals(Optional.of(box)))
                     .flatMap(element -> statedTargets(element).stream()).filter(target -> !target.equals(box.id().toString())).toList();
-            assertThat(read).as("cables of %s", box.id()).containsExactlyInAnyOrderElementsOf(stated);
+            // Only its label says how many cables a line of a collapsed box stands for.
+            boolean isCounted = scene.arrangement().labelsPorts() || !box.isClosed();
+            assertThat(read).as("cables of %s", box.id()).containsExactlyInAnyOrderElementsOf(isCounted ? stated : Set.copyOf(stated));
             if (!box.isClosed()) {
                 assertThat(read).as("ports of %s from the top", box.id()).isEqualTo(stated);
             }

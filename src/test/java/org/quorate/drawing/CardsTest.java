@@ -111,7 +111,8 @@ class CardsTest {
         VirtualMachine guest = sample.topology().named(VirtualMachine.class, "guest2").orElseThrow();
         ElementId network = sample.topology().named(Network.class, "ring1").orElseThrow().id();
         Design design = Edit.put("", guest.withPorts(List.of(new Port(network, Optional.empty(), Optional.empty())))).apply(sample);
-        assertThat(texts(card(drawing(design), VirtualMachine.class, "guest2"))).contains("ring1");
+        assertThat(texts(card(new Drawing(Scene.of(design).withPortLabels(), FONTS), VirtualMachine.class, "guest2"))).contains("ring1");
+        assertThat(texts(card(drawing(design), VirtualMachine.class, "guest2"))).doesNotContain("ring1");
     }
 
     @Test

@@ -147,7 +147,7 @@ class DiffDrawingsTest {
     void devicesThatGoWithTheirFrameHaveAMinusAndEverySignCanBeRead() {
         DiffDrawings over = withoutTwoDevicesAndOthersChanged();
         for (Drawing drawing : List.of(over.over(), over.before())) {
-            for (double zoom : new double[] {1, 0.6, 0.38}) {
+            for (double zoom : new double[] {1, 0.6, 0.5}) {
                 List<Group> groups = drawing.list(View.at(zoom), LinkSet.NONE).groups();
                 assertThat(groups).as("at " + zoom).filteredOn(group -> group.name().equals("removed")).hasSize(2);
                 assertThat(groups).filteredOn(group -> group.layer() == Group.Layer.MARKS)

@@ -36,6 +36,7 @@ class ZoomedOutTest {
     private static final View FAR = View.at(0.145);
 
     private static final Scene SCENE = Scene.of(RackRows.TOP_OF_RACK.design(50));
+    private static final Scene LABELLED = SCENE.withPortsFirst();
 
     private ElementId id(String name) {
         return SCENE.topology().all(Element.class).filter(element -> element.name().equals(name)).findFirst().orElseThrow().id();
@@ -47,8 +48,8 @@ class ZoomedOutTest {
     }
 
     private List<String> texts(String name, double zoom) {
-        Placed box = SCENE.seen(View.at(zoom)).show(id(name)).orElseThrow();
-        return texts(Stream.of(new Drawing(SCENE, FONTS).group(box, View.at(zoom))));
+        Placed box = LABELLED.seen(View.at(zoom)).show(id(name)).orElseThrow();
+        return texts(Stream.of(new Drawing(LABELLED, FONTS).group(box, View.at(zoom))));
     }
 
     @Test
@@ -97,7 +98,7 @@ class ZoomedOutTest {
 
     @Test
     void aHighlightedCableHasTheColourOfItsNetworkOnlyUpToTheTrunk() {
-        assertThat(new Drawing(SCENE, FONTS).lines(View.at(1), LinkSet.of(Set.of(id("r2n7")))))
+        assertThat(new Drawing(LABELLED, FONTS).lines(View.at(1), LinkSet.of(Set.of(id("r2n7")))))
                 .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE && NetworkColours.isOfNetwork(link.ink())).hasSize(2)
                 .allSatisfy(link -> assertThat(link.route()).hasSize(2));
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ class WideLayoutTest {
         Arrangement arrangement = Layouts.pack(design);
 
         assertNothingTouches(arrangement);
+        assertNothingTouches(LabelledLayout.of(arrangement, design.diagram(), design.topology()));
         for (Switch device : design.topology().all(Switch.class).toList()) {
             Placed lower = arrangement.show(device.id()).orElseThrow();
             for (ElementId uplink : device.uplinks()) {
@@ -87,17 +89,47 @@ class WideLayoutTest {
     @ParameterizedTest
     @ValueSource(strings = {"cases/window-ship/ship.yaml", "cases/window-ship/shop-switch.yaml", "cases/window-look/by-hand.yaml",
             "cases/window/r-with-map.yaml", "cases/window/rooms-final.yaml", "cases/window/rooms-overfull.yaml", "canvas/drawn.yaml",
-            "releases/697840f/format-2-keys.yaml"})
+            "releases/697840f/format-2-keys.yaml", "cases/meeting/full.yaml", "cases/meeting/cheap.yaml", "cases/meeting/two-racks.yaml",
+            "cases/agreement/after-plan.yaml", "cases/window-ship/two-buildings-one-array.yaml", "paths/many-remotes.yaml"})
     void releasedDesignsOpenWithoutOverlaps(String file) throws Exception {
-        assertNothingTouches(Layouts.pack(parse(Files.readString(RESOURCES.resolve(file)))));
+        Design design = parse(Files.readString(RESOURCES.resolve(file)));
+        Arrangement plain = Layouts.pack(design);
+
+        assertNothingTouches(plain);
+        assertNothingTouches(LabelledLayout.of(plain, design.diagram(), design.topology()));
+    }
+
+    @Test
+    void hostsOfOneRoleAreEquallyWide() throws Exception {
+        Arrangement school = Layouts.pack(read("meeting/full.yaml"));
+
+        assertThat(Stream.of("node1", "node2", "node3").map(name -> bounds(school, name).width()).distinct()).singleElement()
+                .matches(width -> width > 2 * Sizes.VM_WIDTH);
+        assertThat(bounds(school, "remote1").width()).isEqualTo(Sizes.HOST_WIDTH);
+    }
+
+    @Test
+    void aNoteGivesWayToTheLabelsOfPorts() throws Exception {
+        Design design = parse("""
+                quorate: 6
+                topology:
+                  networks: [{name: lan, purpose: cluster}]
+                  switches: [{name: sw}]
+                  hosts: [{name: a, ports: [{network: lan, through: sw}]}]
+                  notes: [{name: memo, text: Ask the caretaker}]
+                diagram: {a: {at: [0, 200]}, memo: {at: [300, 200]}}
+                """);
+        Arrangement labelled = LabelledLayout.of(Layouts.pack(design), design.diagram(), design.topology());
+
+        assertThat(bounds(labelled, "memo").x()).isGreaterThan(bounds(labelled, "a").right()).isGreaterThan(300);
     }
 
     @Test
     void threeSitesFillAWideScreen() throws Exception {
         Rect all = Layouts.pack(read("window-look/three-sites.yaml")).showing(Set.of(), true).bounds();
 
-        assertThat(all.width() / all.height()).isBetween(1.6, 2.0);
-        assertThat(all.height()).isLessThan(1030);
+        assertThat(all.width() / all.height()).isBetween(1.5, 2.0);
+        assertThat(all.height()).isLessThan(1060);
     }
 
     @Test

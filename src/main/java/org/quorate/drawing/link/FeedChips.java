@@ -46,10 +46,16 @@ record FeedChips(Scene scene, Directory directory, TextMeasure measure) {
                 List<PowerSupply> supplies =
                         scene.topology().find(box.id().element(), Equipment.class).map(Equipment::supplies).orElse(List.of());
                 IntStream.range(0, supplies.size()).filter(number -> !wired.contains(PowerLinks.id(box, number)))
-                        .forEach(number -> chips.add(chip(box, number, supplies, view)));
+                        .mapToObj(number -> chip(box, number, supplies, view)).filter(chip -> !coversAnother(chip, box, view))
+                        .forEach(chips::add);
             }
         }
         return chips.stream();
+    }
+
+    /// The list of networks can be directly below a storage in an overview.
+    private boolean coversAnother(Group chip, Placed box, View view) {
+        return box.kind() == Kind.STORAGE && scene.seen(view).in(chip.bounds()).stream().anyMatch(other -> other.kind() == Kind.NETWORK);
     }
 
     /// The chips of a switch are rows below it, which name the PDU and outlet. Others are at the right end of the lower edge.

@@ -45,7 +45,7 @@ public record MovedLook(Scene scene, Directory directory, BoxNames names, Standi
         }
         double baseline = Math.min(header, Sizes.COMPACT) / 2 + pen.view().text(CAPTION.size()) * 0.36;
         double right = pen.width() - StandingTags.MOVE_SIGN - 6;
-        String text = Stream.of(move.caption(name), name + " ← " + move.from()).filter(each -> LEFT + pen.textWidth(each, CAPTION) <= right)
+        String text = Stream.of(move.caption(name), move.shortCaption(name)).filter(each -> LEFT + pen.textWidth(each, CAPTION) <= right)
                 .findFirst().orElseGet(() -> names.fitted(placed, CAPTION, right - LEFT, pen).orElse(""));
         double end = pen.whole(LEFT, baseline, text, CAPTION, ink, right + 1);
         if (runs && placed.isClosed() && placed.box().children().size() == 1) {

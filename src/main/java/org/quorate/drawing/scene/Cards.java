@@ -130,7 +130,8 @@ final class Cards {
                     + 2,
                     Pixels.HOST_HEADER);
             case VM, GROUP, SERVICE -> changed.move(box.id())
-                    .map(move -> new Heading(move.caption(name), Heading.NAME, firstService(box), BESIDE_NAME, Pixels.SLOT + 1,
+                    .map(move -> new Heading(detail.isOverview() ? move.caption(name) : move.shortCaption(name), Heading.NAME, firstService(
+                            box), BESIDE_NAME, Pixels.SLOT + 1,
                             Pixels.ROW + 1.5))
                     .orElseGet(() -> row(name, box.kind() == Kind.SERVICE ? Heading.DETAIL : Heading.NAME, firstService(box)));
             case STORAGE, QUORUM_DEVICE -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, Pixels.SLOT, Pixels.ROW + 1);

@@ -30,6 +30,11 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
         public String caption(String name) {
             return StepChange.moveCaption(name, from, to);
         }
+
+        /// Omits the present machine, on which the box is drawn.
+        public String shortCaption(String name) {
+            return name + " ← " + from;
+        }
     }
 
     public ChangedBoxes {

@@ -101,6 +101,12 @@ class StandingsTest {
         return standings.of(box(name).id()).map(standing -> standing.state() + " " + standing.words()).orElse("as it was");
     }
 
+    private static Group labelled(Standings standings, String name, double zoom) {
+        Scene scene = new Scene(design, facts, arrangement, List.of()).withPortLabels();
+        return new Drawing(scene, FONTS, new Prospect(standings, Optional.empty()))
+                .group(scene.arrangement().find(box(name).id()).orElseThrow(), View.at(zoom));
+    }
+
     private static Group drawn(Standings standings, String name, double zoom) {
         return new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(standings, Optional.empty())).group(box(name), View.at(zoom));
     }
@@ -215,7 +221,7 @@ class StandingsTest {
     void whatIsDeadIsGreyAndHatchedAndFramed(double zoom) {
         Standings standings = new Standings(Map.of(box("host:node3").id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
         Group dead = drawn(standings, "host:node3", zoom);
-        double radius = zoom == 1 ? 6 : 0;
+        double radius = zoom == 1 ? 6 : zoom == 0.6 ? 4 * (1 / zoom) : 0;
         assertThat(dead.name()).isEqualTo("cluster node node3, failed");
         assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, radius),
                 new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, radius));
@@ -319,7 +325,7 @@ class StandingsTest {
     }
 
     private static Ink controller(String failed) throws UnclearEventException {
-        return drawn(at(play(failed), 0), "host:node3", 1).shapes().stream().filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast)
+        return labelled(at(play(failed), 0), "host:node3", 1).shapes().stream().filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast)
                 .filter(text -> text.text().startsWith("BMC → ")).findFirst().orElseThrow().ink();
     }
 
@@ -416,7 +422,7 @@ class StandingsTest {
 
     @Test
     void signsLieOnTheirFenceDevicesAndNoFrameCutsAGuest() throws UnclearEventException {
-        DisplayList list = settled("rack-a", 0.43);
+        DisplayList list = settled("rack-a", 0.56);
         assertThat(Legibility.faults(list, FONTS)).noneMatch(fault -> fault.contains("guest2") || fault.contains("pdu-a1"));
         List<Rect> cells = list.groups().stream().filter(group -> group.name().startsWith("fence device")).flatMap(group -> group.shapes().stream().limit(1))
                 .filter(Shape.Fill.class::isInstance).map(ground -> ((Shape.Fill) ground).rect()).toList();
@@ -441,7 +447,7 @@ class StandingsTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.6, 0.75, 1, 2})
     void badgesStayClearOfTheThickBorderOfAFailedHost(double zoom) {
-        List<Shape> shapes = drawn(Standings.NONE, "host:node1", zoom).shapes();
+        List<Shape> shapes = labelled(Standings.NONE, "host:node1", zoom).shapes();
         Rect inside = ((Shape.Fill) shapes.getFirst()).rect().grown(-2.5 / zoom);
         Stream<Rect> badges = shapes.stream().flatMap(shape -> switch (shape) {
             case Shape.Fill(Rect rect, Ink ink, double _) when ink == Token.POWER -> Stream.of(rect);

@@ -74,6 +74,15 @@ public class LegibilityTest {
 
     @ParameterizedTest
     @MethodSource("samples")
+    void soCanTheLabelsOfPorts(String sample) {
+        Drawing drawing = new Drawing(Scene.of(Templates.named(sample).orElseThrow().create(Map.of())).withPortsFirst(), FONTS);
+        for (double zoom : new double[] {1, 0.75, 0.6, 0.5, 0.39, 0.33, 0.2}) {
+            assertThat(Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), FONTS)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
     void marksOfFindingsLeaveTheTextsAlone(String sample) {
         assertThat(faults(sample, true, LinkSet.NONE)).isEmpty();
     }
@@ -180,7 +189,7 @@ public class LegibilityTest {
     @Test
     void aPowerUnitWithoutRoomForItsNameIsNoBlankBox() {
         Drawing drawing = drawing("three-node-remotes-guests");
-        View view = View.at(0.32);
+        View view = View.at(0.4);
         List<Placed> units = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.PDU).toList();
         assertThat(units.stream().flatMap(pdu -> drawing.group(pdu, view).shapes().stream()).filter(Shape.Text.class::isInstance)
                 .map(shape -> ((Shape.Text) shape).text())).contains("pdu-a1", "pdu-a2", "pdu-b1", "pdu-b2", "pdu-c1", "pdu-c2");

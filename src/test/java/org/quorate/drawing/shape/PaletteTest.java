@@ -23,7 +23,7 @@ class PaletteTest {
     private static final double STRONG = 29;
     private static final List<Token> KINDS = List.of(Token.MEMBER, Token.REMOTE, Token.GUEST, Token.OPAQUE, Token.FENCE, Token.QDEVICE,
             Token.STORAGE_K, Token.SVC);
-    private static final List<Token> LINKS = List.of(Token.TRUNK, Token.RECOVER, Token.STORAGE, Token.POWER, Token.FENCING,
+    private static final List<Token> LINKS = List.of(Token.TRUNK, Token.CABLE, Token.RECOVER, Token.STORAGE, Token.POWER, Token.FENCING,
             Token.ORDER, Token.COLOC, Token.LOCATION);
 
     static Stream<Arguments> pairs() {
@@ -33,7 +33,8 @@ class PaletteTest {
                 .flatMap(ground -> Stream.of(Arguments.of(Token.ON_FILL, ground, 4.5), Arguments.of(Token.HOST, ground, 4.5)));
         Stream<Arguments> networks = NETWORKS.stream().flatMap(network -> Stream.of(Token.HOST, Token.RACK, Token.SITE, Token.CANVAS)
                 .map(ground -> Arguments.of(network, ground, 4.5)));
-        Stream<Arguments> soft = Stream.of(Arguments.of(Token.MEMBER, Token.MEMBER_SOFT, 4.5), Arguments.of(Token.GUEST, Token.GUEST_SOFT, 4.5),
+        Stream<Arguments> soft = Stream.of(Arguments.of(Token.MEMBER, Token.MEMBER_SOFT, 4.5),
+                Arguments.of(Token.REMOTE, Token.REMOTE_SOFT, 4.5), Arguments.of(Token.GUEST, Token.GUEST_SOFT, 4.5),
                 Arguments.of(Token.OPAQUE, Token.OPAQUE_SOFT, 4.5), Arguments.of(Token.RECOVER, Token.RECOVER_SOFT, 4.5));
         Stream<Arguments> severities = Stream.of(Arguments.of(Token.ERROR, Token.ERROR_SOFT, 4.5), Arguments.of(Token.WARNING, Token.WARNING_SOFT, 4.5),
                 Arguments.of(Token.INFO, Token.INFO_SOFT, 4.5), Arguments.of(Token.OK, Token.OK_SOFT, 4.5), Arguments.of(Token.ERROR, Token.PANEL, 4.5),

@@ -11,6 +11,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
 import org.quorate.model.Site;
@@ -36,6 +37,15 @@ class SvgExporterTest {
             Files.writeString(GOLDEN, svg);
         }
         assertThat(svg).isEqualTo(Files.readString(GOLDEN));
+    }
+
+    @Test
+    void onlyTheNetworkOverlayLabelsPorts() {
+        Design design = FixedDesigns.named("three-node-remotes-guests");
+        ExportOptions network = ExportOptions.DEFAULT.withLook(ExportOptions.Look.PRINT.withOverlay(Overlay.NETWORK, List.of()));
+
+        assertThat(svg(design)).contains(">cluster node · 1 vote").doesNotContain(">ring0 → sw-1<");
+        assertThat(new SvgExporter().export(design, network).text()).contains(">ring0 → sw-1<");
     }
 
     @Test

@@ -268,7 +268,7 @@ class CanvasViewTest {
     void a_drag_moves_and_undo_brings_back(FxRobot robot) {
         ElementId storage = session.design().topology().all(org.quorate.model.SharedStorage.class).findFirst().orElseThrow().id();
         Bounds old = bounds(storage);
-        robot.drag(on(storage), MouseButton.PRIMARY).moveBy(0, 60).drop();
+        robot.drag(on(storage), MouseButton.PRIMARY).moveBy(0, 85).drop();
         assertThat(bounds(storage).getMinY()).isGreaterThan(old.getMinY() + 30);
         assertThat(session.steps()).hasSize(1);
         WaitForAsyncUtils.asyncFx(session::undo);

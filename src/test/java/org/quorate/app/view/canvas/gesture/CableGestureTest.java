@@ -12,6 +12,7 @@ import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.layout.Rect;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -80,6 +81,7 @@ class CableGestureTest {
 
     @Test
     void anOpenPortIsDraggedByItsSquareLabelOrQuestionMark() {
+        bench.model.overlay(Overlay.NETWORK);
         for (double fromSquare : List.of(0.0, -18.0, end("node1/port3").x() + 8 - port("node1/port3").x())) {
             String hint = bench.pull(Bench.moved(port("node1/port3"), fromSquare, 0), on("sw-2"));
 
@@ -256,8 +258,8 @@ class CableGestureTest {
         bench.model.session().commit(Movable.nudge(bench.model.picture(), List.of(id("sw-1")), -20, 0));
         assertThat(bench.bounds(id("sw-1"))).isEqualTo(before.moved(-20, 0));
 
-        bench.drop(on("sw-1"), Bench.with(Bench.moved(on("sw-1"), -60, 0), false, true, false));
-        assertThat(bench.bounds(id("sw-1"))).isEqualTo(before.moved(-80, 0));
+        bench.drop(on("sw-1"), Bench.with(Bench.moved(on("sw-1"), 30, 0), false, true, false));
+        assertThat(bench.bounds(id("sw-1"))).isEqualTo(before.moved(10, 0));
     }
 
     @Test
