@@ -1,6 +1,7 @@
 package org.quorate.app;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.stage.Stage;
 import org.quorate.app.action.Command;
@@ -115,7 +116,7 @@ final class WindowModes {
         if (views.shown().command() == Command.VIEW_GOALS) {
             afterComparison = Optional.of(views.shown());
         }
-        views.pin(compare.isOn());
+        views.pin(compare.isOn(), Map.of(Command.VIEW_GOALS, compare::showSummary));
         if (!compare.isOn()) {
             afterComparison.ifPresent(views::show);
             afterComparison = Optional.empty();

@@ -50,7 +50,7 @@ final class WindowScene {
         PresentLayers top = new PresentLayers(parts.stage(), root);
         Presentation presentation = parts.modes().presentation();
         ReadOnlyBooleanProperty hasDesign = parts.area().frame().regionsShownProperty();
-        presentation.bind(top, () -> hasDesign.get() && !compare.isOn(), files::samples);
+        presentation.bind(top, () -> hasDesign.get() && (!compare.isOn() || compare.page().isPresent()), files::samples);
         hasDesign.subscribe(actions::refresh);
         parts.pages().onStartPageProperty().subscribe(presentation::leave);
         compare.listen(presentation::leave);

@@ -271,6 +271,11 @@ public final class Comparison {
                 .orElse(List.of());
     }
 
+    /// Returns what each design survives, and the equipment in which they differ; empty if nothing differs.
+    public Optional<VariantSummary> summary() {
+        return examined.map(both -> both.goals().variants());
+    }
+
     /// Steps on the way that no script takes unasked.
     public List<Hazard> hazards() {
         return judged.map(Judged::hazards).orElse(List.of());

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -26,6 +27,7 @@ final class GoalComparison {
     private final Lazy<GoalMatrix> after;
     private final Lazy<GoalMatrix> earlierResults;
     private final Lazy<CheckResult> findings;
+    private final Lazy<VariantSummary> variants;
     /// Whether both clusters start, and differ in more than their goals and settings.
     private final boolean comparesResults;
 
@@ -40,6 +42,7 @@ final class GoalComparison {
                 WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after.get())));
         CheckResult none = new CheckResult(List.of(), List.of(), List.of());
         findings = new Lazy<>(() -> hasVerdicts() ? ofGoals(now) : none);
+        variants = new Lazy<>(() -> summarise(old, now));
         comparesResults = !designs.before().topology().equals(designs.after().topology())
                 && Stream.of(old, now).allMatch(each -> VoteRules.of(each.facts()).refusal().isEmpty());
     }
@@ -98,5 +101,23 @@ final class GoalComparison {
 
     List<String> summary() {
         return hasVerdicts() ? GoalSummary.lines(after.get(), findings.get()) : List.of();
+    }
+
+    VariantSummary variants() {
+        return variants.get();
+    }
+
+    private VariantSummary summarise(Verdicts old, Verdicts now) {
+        GoalMatrix allBefore = checker.allGoals(designs.before(), old.facts(), old.checked());
+        return new VariantSummary(new GoalRows(results, allBefore, after.get()).rows(), FailureRows.of(allBefore, after.get()),
+                new EquipmentRows(designs.before().topology(), designs.after().topology()).rows(),
+                new SummaryRow("Findings", "", counted(old.checked()), counted(now.checked())));
+    }
+
+    private static SummaryRow.Cell counted(CheckResult checked) {
+        List<String> counts = Stream.of(Severity.ERROR, Severity.WARNING)
+                .map(severity -> severity.counted((int) checked.findings().stream().filter(each -> each.severity() == severity).count()))
+                .toList();
+        return SummaryRow.Cell.plain(String.join(", ", counts), "");
     }
 }

@@ -24,7 +24,8 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
 
-/// Drawings of two compared designs, with each object at the same position in all of them.
+/// Drawings of two compared designs, with each object at the same position in all of them. The earlier and the later
+/// one have the same level of detail at each zoom.
 ///
 /// @param over   all of the later one, and in grey what is gone
 /// @param before the earlier one
@@ -38,15 +39,15 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
                 Overlaid.of(before.whole(), before.design().diagram(), after.whole(), after.design().diagram(), cables);
         Map<BoxId, Difference> signs = signs(before.topology(), overlaid, changed);
         DiffMarks marks = DiffMarks.of(signs, cables, measure);
-        return new DiffDrawings(over(before, after, overlaid, marks),
-                alone(before, overlaid.earlier(before.whole(), before.design().diagram()), marks),
-                alone(after, overlaid.later(after.whole(), after.design().diagram()), marks));
+        Scene earlier = alone(before, overlaid.earlier(before.whole(), before.design().diagram()), marks);
+        Scene later = alone(after, overlaid.later(after.whole(), after.design().diagram()), marks);
+        return new DiffDrawings(over(before, after, overlaid, marks), new Drawing(earlier.matching(later), measure, marks),
+                new Drawing(later.matching(earlier), measure, marks));
     }
 
-    private static Drawing alone(Scene scene, Arrangement arrangement, DiffMarks marks) {
-        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).naming(marks.signs().keySet())
-                .showing(marked(marks.signs())),
-                marks.measure(), marks);
+    private static Scene alone(Scene scene, Arrangement arrangement, DiffMarks marks) {
+        return new Scene(scene.design(), scene.facts(), arrangement, List.of()).naming(marks.signs().keySet())
+                .showing(marked(marks.signs()));
     }
 
     private static Drawing over(Scene before, Scene after, Overlaid overlaid, DiffMarks marks) {

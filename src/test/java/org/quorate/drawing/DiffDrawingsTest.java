@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.RandomShop;
 import org.quorate.analysis.CabledDesigns;
+import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.scene.LegibilityTest;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkSet;
@@ -161,5 +163,33 @@ class DiffDrawingsTest {
         Drawing drawing = withoutTwoDevicesAndOthersChanged().over();
         assertThat(LegibilityTest.ZOOMS.stream()
                 .flatMap(zoom -> Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), new BundledFonts()).stream())).isEmpty();
+    }
+
+    private static DiffDrawings ofSchool() throws Exception {
+        Path folder = Path.of("src/test/resources/cases/meeting");
+        return drawn(DesignFile.read(folder.resolve("cheap.yaml")).design(), DesignFile.read(folder.resolve("full.yaml")).design());
+    }
+
+    @Test
+    void bothSidesHaveOneLevelOfDetail() throws Exception {
+        DiffDrawings school = ofSchool();
+        for (int percent = 10; percent < 75; percent += 2) {
+            View view = View.at(percent / 100.0).in(1.3);
+            assertThat(school.before().scene().seen(view).detail()).as("at %d %%", percent)
+                    .isEqualTo(school.after().scene().seen(view).detail());
+        }
+    }
+
+    @Test
+    void theCaptionCountsTheFenceDevicesBehindShieldsToo() throws Exception {
+        DiffDrawings school = ofSchool();
+
+        assertThat(textsFromAfar(school.before())).contains("1 of 4 fence devices");
+        assertThat(textsFromAfar(school.after())).contains("3 of 6 fence devices");
+    }
+
+    private static List<String> textsFromAfar(Drawing drawing) {
+        return drawing.list(View.at(0.24), LinkSet.NONE).groups().stream().flatMap(group -> group.shapes().stream())
+                .filter(Shape.Text.class::isInstance).map(shape -> ((Shape.Text) shape).text()).toList();
     }
 }

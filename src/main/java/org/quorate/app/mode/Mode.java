@@ -2,6 +2,7 @@ package org.quorate.app.mode;
 
 import java.util.List;
 import java.util.Optional;
+import javafx.scene.layout.Region;
 import org.quorate.app.panel.status.StatusItems;
 
 /// A state of the window that replaces ordinary editing until the user leaves it.
@@ -30,6 +31,11 @@ public interface Mode {
 
     /// The steps that a presentation plays while the mode is on.
     default Optional<Playback> playback() {
+        return Optional.empty();
+    }
+
+    /// The page that a presentation shows instead of the design while the mode is on.
+    default Optional<Region> page() {
         return Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.app.mode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.scene.layout.Region;
 import org.quorate.app.panel.status.StatusItems;
 
 /// The modes of one window. Several can be on together, such as what-if within a lesson.
@@ -33,6 +34,10 @@ public record Modes(List<Mode> all) {
 
     public Optional<Playback> playback() {
         return active().findFirst().flatMap(Mode::playback);
+    }
+
+    public Optional<Region> page() {
+        return active().findFirst().flatMap(Mode::page);
     }
 
     public Optional<String> documentName() {

@@ -126,7 +126,8 @@ public final class WindowFrame extends BorderPane {
     ///
     /// @param panels at the right
     /// @param share  of the width that they take
-    public void lend(Region page, List<Panel> panels, double share) {
+    /// @return by which these panels are shown
+    public Consumer<Panel> lend(Region page, List<Panel> panels, double share) {
         TabDock dock = new TabDock(panels, false);
         dock.fill();
         DoubleBinding width = pages.widthProperty().multiply(share);
@@ -138,6 +139,7 @@ public final class WindowFrame extends BorderPane {
         middle.setBottom(null);
         regions.setLeft(null);
         regions.setRight(dock);
+        return dock::open;
     }
 
     /// Folds the panels at the left to their icons, or unfolds them.

@@ -2,6 +2,7 @@ package org.quorate.app.view;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.layout.BorderPane;
@@ -20,6 +21,7 @@ public final class Views extends BorderPane {
     private final Selection selection;
     private final ReadOnlyObjectWrapper<DesignView> shown;
     private boolean pinned;
+    private Map<Command, Runnable> substitutes = Map.of();
 
     /// @param all the first one is shown at the start
     public Views(List<DesignView> all, Selection selection) {
@@ -63,13 +65,18 @@ public final class Views extends BorderPane {
 
     /// The user's own switch must not lose a value that is being entered.
     private void choose(DesignView view) {
-        if (view == shown() || shown().leave()) {
+        if (pinned) {
+            Optional.ofNullable(substitutes.get(view.command())).ifPresent(Runnable::run);
+        } else if (view == shown() || shown().leave()) {
             show(view);
         }
     }
 
     /// Switches to the first view and stays there, or allows the others again.
-    public void pin(boolean on) {
+    ///
+    /// @param meanwhile what the commands of some views do instead; the others are disabled
+    public void pin(boolean on, Map<Command, Runnable> meanwhile) {
+        substitutes = meanwhile;
         if (on) {
             show(all.getFirst());
         }
@@ -86,7 +93,8 @@ public final class Views extends BorderPane {
     public void bind(Actions actions) {
         for (DesignView view : all) {
             actions.bind(view.command(),
-                    new Handler(() -> choose(view), () -> !pinned, Optional::empty, Optional.of(() -> shown() == view)));
+                    new Handler(() -> choose(view), () -> !pinned || substitutes.containsKey(view.command()), Optional::empty,
+                            Optional.of(() -> shown() == view)));
             view.bind(actions);
         }
         shown.subscribe(actions::refresh);

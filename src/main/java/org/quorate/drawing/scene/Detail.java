@@ -2,6 +2,7 @@ package org.quorate.drawing.scene;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.drawing.shape.Level;
 import org.quorate.layout.Box.Kind;
@@ -91,6 +92,11 @@ public record Detail(Level level, Depth depth, Changes changes, Set<Extra> extra
             case ROOT, SITE, RACK, SWITCH, SITE_LINK, NETWORK, STORAGE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Depth.RACKS;
         };
         return depth.compareTo(last) <= 0;
+    }
+
+    /// Keeps only the extras that another picture has too.
+    Detail withExtrasOf(Detail other) {
+        return new Detail(level, depth, changes, extras.stream().filter(other::has).collect(Collectors.toSet()));
     }
 
     public boolean has(Extra extra) {

@@ -160,6 +160,12 @@ public final class Directory {
         return Optional.ofNullable(makers.get(machine)).or(() -> topology.find(machine, Primitive.class));
     }
 
+    /// In a comparison, the removed ones count too.
+    long fenceDeviceCount() {
+        return facts.fencing().devices().size()
+                + drawn.all(Primitive.class).filter(each -> each.isFenceDevice() && topology.find(each.id()).isEmpty()).count();
+    }
+
     public boolean isPinned(String resource) {
         return pinned.contains(resource);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.layout.Arrangement;
@@ -46,7 +47,7 @@ final class NamesLevel {
     private final Map<BoxId, Rect> enlarged = new HashMap<>();
     private final List<Placed> boxes;
     private final Function<Detail, Cards> cards;
-    private final Map<Detail, Needs> needs = new HashMap<>();
+    private final Map<Detail, Needs> needs = new ConcurrentHashMap<>();
 
     private record Segment(CableLine line, Rect part) {}
 
@@ -69,12 +70,15 @@ final class NamesLevel {
     }
 
     /// Returns what a picture shows at a zoom. Empty if a name has no room. Where ports are labelled, their labels come before roles.
-    Optional<Detail> at(double zoom) {
+    ///
+    /// @param beside the level of another picture, which must have room for the same
+    Optional<Detail> at(double zoom, NamesLevel beside) {
         List<Detail> fitting = new ArrayList<>();
         for (Detail form : Detail.NAMES.reversed()) {
-            Needs need = needs.computeIfAbsent(form, Needs::new);
-            if (zoom >= need.leastZoom) {
-                fitting.addFirst(need.at(zoom));
+            Needs need = needs(form);
+            Needs other = beside.needs(form);
+            if (zoom >= Math.max(need.leastZoom, other.leastZoom)) {
+                fitting.addFirst(need.at(zoom).withExtrasOf(other.at(zoom)));
             } else if (fitting.isEmpty()) {
                 return Optional.empty();
             }
@@ -86,6 +90,10 @@ final class NamesLevel {
             }
         }
         return fitting.stream().findFirst();
+    }
+
+    private Needs needs(Detail form) {
+        return needs.computeIfAbsent(form, Needs::new);
     }
 
     /// Low and narrow boxes grow into the gaps around them, so that they keep their names, and switches their networks.

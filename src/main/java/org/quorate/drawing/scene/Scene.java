@@ -105,6 +105,11 @@ public final class Scene {
         return new Scene(design, facts, whole.naming(boxes), marked, asked);
     }
 
+    /// The same, which shows at each zoom only what another scene has room for too.
+    public Scene matching(Scene other) {
+        return new Scene(design, facts, whole.matching(other.seen), marked, asked);
+    }
+
     /// The same with what was found marked.
     public Scene marking(List<Finding> found) {
         return new Scene(design, facts, whole, found, asked);

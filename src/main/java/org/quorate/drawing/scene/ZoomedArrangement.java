@@ -90,6 +90,11 @@ public final class ZoomedArrangement {
         return new ZoomedArrangement(zooms.showing(devices), View.at(1));
     }
 
+    /// The same at 100 %, which shows at each zoom only what another picture has room for too.
+    ZoomedArrangement matching(ZoomedArrangement other) {
+        return new ZoomedArrangement(zooms.beside(other.zooms), View.at(1));
+    }
+
     /// The boxes at 100 %.
     public Arrangement arrangement() {
         return arrangement;

@@ -30,6 +30,8 @@ final class Zooms {
     private final RoutedCables cables;
     /// Whether the labels of ports come before the names of VMs and services.
     private final boolean putsPortsFirst;
+    /// The picture beside this one. Both show only what both have room for.
+    private final Optional<Zooms> beside;
     private final Map<ShownDevices, Zooms> variants = new HashMap<>();
     private final Map<Detail, Cards> cards = new HashMap<>();
     private final Map<List<Object>, OverviewPlan> plans = new HashMap<>();
@@ -38,6 +40,12 @@ final class Zooms {
     private @Nullable NamesLevel names;
 
     Zooms(Arrangement arrangement, Topology topology, Facts facts, ChangedBoxes changed, RoutedCables cables, boolean putsPortsFirst) {
+        this(arrangement, topology, facts, changed, cables, putsPortsFirst, Optional.empty());
+    }
+
+    private Zooms(Arrangement arrangement, Topology topology, Facts facts, ChangedBoxes changed, RoutedCables cables,
+            boolean putsPortsFirst, Optional<Zooms> beside) {
+        this.beside = beside;
         this.putsPortsFirst = putsPortsFirst;
         this.arrangement = arrangement;
         this.topology = topology;
@@ -65,7 +73,7 @@ final class Zooms {
         }
         return variants.computeIfAbsent(devices, _ -> {
             Arrangement shown = devices.filter(arrangement);
-            return shown == arrangement ? this : new Zooms(shown, topology, facts, changed, cables, putsPortsFirst);
+            return shown == arrangement ? this : new Zooms(shown, topology, facts, changed, cables, putsPortsFirst, beside);
         });
     }
 
@@ -78,12 +86,17 @@ final class Zooms {
         return new Zooms(wide, topology, facts, changed, cables.next(wide), isOverlay);
     }
 
+    Zooms beside(Zooms other) {
+        return new Zooms(arrangement, topology, facts, changed, cables, putsPortsFirst, Optional.of(other));
+    }
+
     /// Returns what a view shows if all names have room at the positions of the detailed level.
     synchronized Optional<Detail> inPlace(View view) {
         if (view.isFull()) {
             return Optional.of(Detail.DETAILED);
         }
-        Optional<Detail> fitting = view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty() : names().at(view.zoom());
+        Optional<Detail> fitting = view.zoom() < NamesLevel.LEAST_ZOOM ? Optional.empty()
+                : names().at(view.zoom(), beside.orElse(this).names());
         Predicate<Detail> hasSubject = arrangement.labelsPorts()
                 ? detail -> detail.has(Detail.Extra.PORT_SWITCHES) || detail.has(Detail.Extra.PORT_ROWS) : Detail::statesVotes;
         // An overview that has the votes, or the labels of the ports, is better than positions without them.
@@ -93,22 +106,26 @@ final class Zooms {
     /// Returns the overview with the most names that fits a view. If none does, it is the one that needs the least zoom.
     synchronized OverviewPlan plan(View view) {
         for (Detail detail : withExtras(view)) {
-            OverviewPlan plan = plan(detail, view);
-            if (plan.leastZoom(view.shape()) <= view.zoom()) {
-                return plan;
+            if (leastZoom(detail, view) <= view.zoom()) {
+                return plan(detail, view);
             }
         }
-        List<OverviewPlan> tried = new ArrayList<>();
+        boolean hasChanges = !changed.named().isEmpty() || beside.filter(other -> !other.changed.named().isEmpty()).isPresent();
+        List<Detail> tried = new ArrayList<>();
         for (Detail detail : Detail.OVERVIEWS) {
-            if (detail.changes() != Detail.Changes.EXPLAINED && changed.named().isEmpty()) {
+            if (detail.changes() != Detail.Changes.EXPLAINED && !hasChanges) {
                 continue;
             }
-            tried.add(plan(detail, view));
-            if (tried.getLast().leastZoom(view.shape()) <= view.zoom()) {
-                return tried.getLast();
+            if (leastZoom(detail, view) <= view.zoom()) {
+                return plan(detail, view);
             }
+            tried.add(detail);
         }
-        return Collections.min(tried, Comparator.comparingDouble(plan -> plan.leastZoom(view.shape())));
+        return plan(Collections.min(tried, Comparator.comparingDouble(detail -> leastZoom(detail, view))), view);
+    }
+
+    private synchronized double leastZoom(Detail detail, View view) {
+        return Math.max(plan(detail, view).leastZoom(view.shape()), beside.map(other -> other.leastZoom(detail, view)).orElse(0.0));
     }
 
     /// Returns the overviews with further texts that may fit. A large design has no room for any, and is spared their plans.
@@ -119,7 +136,7 @@ final class Zooms {
             details.add(Detail.LABELLED_BUNDLES);
         }
         details.addAll(Detail.STATING_VOTES);
-        details.removeIf(detail -> plan(detail.withoutExtras(), view).leastZoom(view.shape()) > view.zoom());
+        details.removeIf(detail -> leastZoom(detail.withoutExtras(), view) > view.zoom());
         return details;
     }
 

@@ -205,6 +205,7 @@ class ReportCommandTest {
         assertThat(window.dialogs().asked().getLast()).contains("with all changes since the import");
         window.run(Command.COMPARE);
         window.settle();
+        window.fire("#tab-by-consequence");
         assertThat(window.labels(".difference-object .label")).anyMatch(text -> text.contains("old"));
     }
 }

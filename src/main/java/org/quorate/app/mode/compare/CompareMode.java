@@ -17,6 +17,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -29,6 +30,7 @@ import org.quorate.app.files.Opened;
 import org.quorate.app.mode.Mode;
 import org.quorate.app.panel.preview.PreviewPanel;
 import org.quorate.app.panel.status.StatusItems;
+import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
@@ -67,12 +69,16 @@ public final class CompareMode implements Mode {
     private final DifferenceList byLine =
             new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot());
     private final List<DifferenceList> lists = List.of(byConsequence, byObject, byLine);
+    private final SummaryTable table = new SummaryTable();
+    private final SummaryPanel summary = new SummaryPanel(table, foot());
+    private final ComparisonSlide slide;
     private final EventHandler<KeyEvent> keys = this::pressed;
     private Optional<Compared> compared = Optional.empty();
     /// the same with all that an import offers, also what the user leaves
     private Optional<Compared> whole = Optional.empty();
     private Optional<ObjectChange> chosen = Optional.empty();
     private Optional<RunningTask> work = Optional.empty();
+    private Consumer<Panel> openPanel = _ -> {};
     private Pair last;
     private boolean on;
     private boolean listing;
@@ -111,6 +117,7 @@ public final class CompareMode implements Mode {
         report = window.report();
         versions = new Versions(store, dialogs);
         last = new Pair(versions.screen(), versions.screen());
+        slide = new ComparisonSlide(window.theme());
         view = new CompareView(window.theme(), new ScriptPane(dialogs, this::choose, window.save()),
                 new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave));
         session.listen((_, _) -> {
@@ -124,7 +131,7 @@ public final class CompareMode implements Mode {
 
     private void looked() {
         if (on) {
-            canvas.lend(Optional.of(view));
+            canvas.lend(Optional.of(view.lens()));
         }
     }
 
@@ -171,9 +178,23 @@ public final class CompareMode implements Mode {
         return work.isPresent();
     }
 
+    @Override
+    public Optional<Region> page() {
+        return compared.map(_ -> slide);
+    }
+
+    /// Opens the tab with the goals of both designs.
+    public void showSummary() {
+        openPanel.accept(summary);
+        summary.takeFocus();
+    }
+
     /// Shows what differs between the design's file as it is now and the window.
     public void compareWithFile() {
-        versions.saved().ifPresent(this::compareWith);
+        versions.saved().ifPresent(saved -> {
+            compareWith(saved);
+            openPanel.accept(byConsequence);
+        });
     }
 
     /// Shows what an import would change, and makes those changes that are wanted when the user says so.
@@ -339,16 +360,31 @@ public final class CompareMode implements Mode {
 
     private void show(Compared result, boolean fresh) {
         compared = Optional.of(result);
-        view.show(result, fresh);
+        Sides sides = new Sides(versions.heading(last.before()), versions.heading(last.now()));
+        view.show(result, sides, fresh);
+        table.show(result.comparison().summary(), sides);
+        slide.show(result, sides);
         lists.forEach(list -> list.show(list == byConsequence ? result : whole.orElse(result)));
         if (fresh) {
-            byConsequence.takeFocus();
+            panels().stream().filter(CompareMode::isShown).forEach(Panel::takeFocus);
         }
         mark(chosen.flatMap(result::again));
         tell();
     }
 
+    private List<Panel> panels() {
+        return List.of(summary, byConsequence, byObject, byLine);
+    }
+
+    private static boolean isShown(Panel panel) {
+        return panel.content().getScene() != null;
+    }
+
     private void choose(ObjectChange change) {
+        if (isShown(summary)) {
+            openPanel.accept(byConsequence);
+            byConsequence.takeFocus();
+        }
         mark(Optional.of(change));
     }
 
@@ -389,7 +425,13 @@ public final class CompareMode implements Mode {
         if (!on) {
             actions.find(Command.WHAT_IF_MODE).filter(whatIf -> whatIf.onProperty().get()).ifPresent(whatIf -> whatIf.run());
             on = true;
-            frame.lend(view, List.copyOf(lists), WIDTH);
+            table.clear();
+            view.foldScript();
+            openPanel = frame.lend(view, panels(), WIDTH);
+            if (offer.isPresent() || isProposal) {
+                // The answer depends on the single differences.
+                openPanel.accept(byConsequence);
+            }
             frame.getScene().addEventFilter(KeyEvent.KEY_PRESSED, keys);
             actions.allow(this, this::isAllowed);
             actions.refresh();

@@ -22,22 +22,20 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
+import org.quorate.app.mode.compare.ComparedDrawings.Look;
 import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.ZoomButtons;
-import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.theme.Theme;
-import org.quorate.drawing.Drawing;
 import org.quorate.drawing.state.Difference;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 
 /// What stands in the place of the canvas: which designs are compared, their drawings, and the script below.
-final class CompareView extends BorderPane implements Lens {
+final class CompareView extends BorderPane {
 
     /// of the height, for the drawings
     private static final double SHARE = 0.58;
@@ -47,29 +45,14 @@ final class CompareView extends BorderPane implements Lens {
 
     private final ComboBox<Version> before = versions("compare-before");
     private final ComboBox<Version> now = versions("compare-now");
-    private final ComparedCanvas one;
-    private final ComparedCanvas other;
-    private final HBox canvases;
-    private final ZoomButtons zoom = new ZoomButtons(this);
+    private final ComparedDrawings drawings;
+    private final ZoomButtons zoom;
     private final Label same = Labels.wrapped("");
     private final VBox upper;
     private final SplitPane split;
     private final ScriptPane script;
     private final Requests requests;
     private final HBox question = new HBox();
-    private Look look = Look.OVER;
-    private Optional<Compared> shown = Optional.empty();
-
-    /// How the two designs are shown.
-    enum Look {
-        OVER("Overlay"), BESIDE("Side by side"), BEFORE("Before"), NOW("Now");
-
-        private final String title;
-
-        Look(String title) {
-            this.title = title;
-        }
-    }
 
     /// What the view asks for.
     ///
@@ -83,25 +66,21 @@ final class CompareView extends BorderPane implements Lens {
     CompareView(ObservableValue<Theme> theme, ScriptPane script, Requests requests) {
         this.script = script;
         this.requests = requests;
-        one = new ComparedCanvas("compare-canvas", theme, this::looked, requests.choose()::accept);
-        other = new ComparedCanvas("compare-canvas-now", theme, this::looked, requests.choose()::accept);
-        canvases = new HBox(one);
-        canvases.getStyleClass().add("compare-canvases");
-        HBox.setHgrow(one, Priority.ALWAYS);
-        HBox.setHgrow(other, Priority.ALWAYS);
+        drawings = new ComparedDrawings("compare-canvas", theme, this::looked, requests.choose());
+        zoom = new ZoomButtons(drawings);
         before.setOnAction(_ -> requests.versions().run());
         now.setOnAction(_ -> requests.versions().run());
-        VBox.setVgrow(canvases, Priority.ALWAYS);
+        VBox.setVgrow(drawings, Priority.ALWAYS);
         same.setId("compare-same");
         same.setVisible(false);
         same.setManaged(false);
         same.setMaxWidth(Double.MAX_VALUE);
         same.getStyleClass().addAll("export-state", "complete");
-        upper = new VBox(same, canvases, new ViewFoot(legend(), zoom));
+        upper = new VBox(same, drawings, new ViewFoot(legend(), zoom));
         upper.setMinHeight(0);
         split = new SplitPane(upper, script);
         split.setOrientation(Orientation.VERTICAL);
-        share();
+        script.openProperty().subscribe(_ -> share());
         question.setId("compare-question");
         question.getStyleClass().addAll("notice-bar", "compare-question");
         setTop(new VBox(head(requests.leave()), question));
@@ -116,7 +95,8 @@ final class CompareView extends BorderPane implements Lens {
     }
 
     private void share() {
-        split.setDividerPositions(split.getHeight() > 0 && split.getHeight() < LOW ? SHARE_WHERE_LOW : SHARE);
+        double share = split.getHeight() > 0 && split.getHeight() < LOW ? SHARE_WHERE_LOW : SHARE;
+        split.setDividerPositions(script.openProperty().get() ? share : 1);
     }
 
     /// What is to be decided with the comparison.
@@ -159,14 +139,14 @@ final class CompareView extends BorderPane implements Lens {
         SegmentedButton looks = new SegmentedButton();
         looks.getStyleClass().add("segments");
         for (Look each : Look.values()) {
-            ToggleButton button = new ToggleButton(each.title);
+            ToggleButton button = new ToggleButton(each.title());
             button.setId("compare-" + each.name().toLowerCase(java.util.Locale.ROOT));
             button.getStyleClass().setAll("segment");
             button.setMinWidth(Region.USE_PREF_SIZE);
-            button.setSelected(each == look);
+            button.setSelected(each == Look.OVER);
             button.setOnAction(_ -> {
                 button.setSelected(true);
-                use(each);
+                drawings.use(each);
             });
             looks.getButtons().add(button);
         }
@@ -181,7 +161,7 @@ final class CompareView extends BorderPane implements Lens {
         return label;
     }
 
-    private static FlowPane legend() {
+    static FlowPane legend() {
         FlowPane legend = new FlowPane();
         legend.getStyleClass().add("compare-legend");
         for (Difference difference : List.of(Difference.ADDED, Difference.REMOVED, Difference.CHANGED, Difference.MOVED)) {
@@ -205,25 +185,12 @@ final class CompareView extends BorderPane implements Lens {
         return now;
     }
 
-    private void use(Look wanted) {
-        if (wanted != look) {
-            look = wanted;
-            canvases.getChildren()
-                    .setAll(look == Look.BESIDE ? List.of(captioned(Look.BEFORE, one), captioned(Look.NOW, other)) : List.of(one));
-            draw();
-            one.fitNext();
-        }
+    Lens lens() {
+        return drawings;
     }
 
-    private static VBox captioned(Look what, ComparedCanvas canvas) {
-        Label caption = Labels.of(what.title, "strong", "compare-caption");
-        caption.setMaxWidth(Double.MAX_VALUE);
-        VBox half = new VBox(caption, canvas);
-        half.setMinWidth(0);
-        half.setPrefWidth(1);
-        VBox.setVgrow(canvas, Priority.ALWAYS);
-        HBox.setHgrow(half, Priority.ALWAYS);
-        return half;
+    void foldScript() {
+        script.openProperty().set(false);
     }
 
     /// The designs are being read and compared.
@@ -232,10 +199,9 @@ final class CompareView extends BorderPane implements Lens {
     }
 
     /// @param fresh whether other designs are compared than before
-    void show(Compared compared, boolean fresh) {
-        shown = Optional.of(compared);
+    void show(Compared compared, Sides sides, boolean fresh) {
         pseudoClassStateChanged(STALE, false);
-        draw();
+        drawings.show(compared.pictures(), sides);
         script.show(compared);
         boolean isSame = compared.comparison().isSame();
         same.setVisible(isSame);
@@ -247,60 +213,17 @@ final class CompareView extends BorderPane implements Lens {
         same.setGraphic(compared.comparison().paperwork().isEmpty() ? Icons.verdict(true) : Icons.of("mdi2s-swap-horizontal"));
         same.setText(compared.comparison().sameness());
         if (fresh) {
-            one.fitNext();
+            drawings.fit();
         }
     }
 
-    private void draw() {
-        shown.map(Compared::pictures).ifPresent(pictures -> {
-            Drawing first = switch (look) {
-                case OVER -> pictures.over();
-                case BESIDE, BEFORE -> pictures.before();
-                case NOW -> pictures.after();
-            };
-            Rect own = first.scene().arrangement().bounds();
-            // Side by side, both halves show the same area.
-            Rect whole = look == Look.BESIDE ? own.union(pictures.after().scene().arrangement().bounds()) : own;
-            one.show(first, whole);
-            other.show(pictures.after(), whole);
-        });
-    }
-
-    private void looked(Viewport viewport) {
-        if (look == Look.BESIDE) {
-            if (!one.viewport().equals(viewport)) {
-                one.follow(viewport);
-            } else {
-                other.follow(viewport);
-            }
-        }
+    private void looked() {
         zoom.update();
         requests.looked().run();
     }
 
-    @Override
-    public Viewport viewport() {
-        return one.viewport();
-    }
-
-    @Override
-    public void look(Viewport next) {
-        one.tell(next);
-    }
-
-    @Override
-    public void fit() {
-        one.fitNext();
-    }
-
-    @Override
-    public boolean isFitted() {
-        return one.isFitted();
-    }
-
     void mark(Optional<ObjectChange> change) {
-        one.mark(change.flatMap(ObjectChange::element));
-        other.mark(change.flatMap(ObjectChange::element));
+        drawings.mark(change.flatMap(ObjectChange::element));
         script.mark(change);
     }
 }

@@ -34,6 +34,7 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
                 : Comparison.of(before, after, earlier.status(), checker);
         // This starts the simulations, which must not run on the application thread.
         comparison.consequences();
+        comparison.summary();
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         boolean needsScript = comparison.needsScript();
         ExportResult script = needsScript ? comparison.script() : NOTHING;

@@ -80,6 +80,19 @@ final class ComparedCanvas extends Region {
         requestLayout();
     }
 
+    /// The view with which it paints.
+    View view() {
+        return view;
+    }
+
+    /// Paints with the view of another one. Half a pixel of width, or another history of zooms, could change the level of detail.
+    void adopt(View other) {
+        if (!other.equals(view)) {
+            view = other;
+            requestLayout();
+        }
+    }
+
     /// Looks at the same part of the world as another one.
     void follow(Viewport other) {
         framing.look(new Viewport(other.zoom(), other.left(), other.top(), viewport().width(), viewport().height()));

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -23,7 +25,6 @@ import org.quorate.app.panel.preview.Unsafe;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Copied;
 import org.quorate.app.widget.control.Icons;
-import org.quorate.app.widget.control.Labels;
 import org.quorate.diff.Hazard;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.OperatorSetting;
@@ -31,7 +32,7 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
 import org.quorate.text.Sentence;
 
-/// The script that leads from the earlier design to the later one, below what hands must do.
+/// The script that leads from the earlier design to the later one, below what hands must do. It can be folded to its title.
 final class ScriptPane extends VBox {
 
     /// letters of a line above the script, which needs the room; work for hands has two
@@ -49,6 +50,8 @@ final class ScriptPane extends VBox {
     private final Label stops = state("compare-interruptions", "mdi2r-restart", "incomplete");
     private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
     private final Button write = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
+    private final VBox body = new VBox(stops, unsafe, wrong, kept, hands);
+    private final BooleanProperty open = new SimpleBooleanProperty();
     private Optional<Compared> shown = Optional.empty();
 
     /// @param choose gets what a clicked line speaks of
@@ -59,11 +62,28 @@ final class ScriptPane extends VBox {
         this.choose = choose;
         write.getStyleClass().add("accent");
         write.setId("compare-save");
-        HBox head = new HBox(Labels.of("Change script", "pane-title"), new Spacer(), copy, write);
+        Button title = Buttons.of("Change script", () -> open.set(!open.get()));
+        title.setId("compare-script-fold");
+        title.getStyleClass().addAll("flat", "pane-title");
+        HBox head = new HBox(title, new Spacer(), copy, write);
         head.getStyleClass().add("compare-script-head");
-        getChildren().addAll(head, stops, unsafe, wrong, kept, hands);
+        getChildren().addAll(head, body);
         getStyleClass().add("compare-script-pane");
-        setMinHeight(0);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        open.subscribe(isOpen -> {
+            title.setGraphic(Icons.fold(isOpen, "fold-icon"));
+            title.setAccessibleHelp(isOpen ? "Hide the script" : "Show the script");
+            // Nobody should take the script without having seen its warnings.
+            List.of(body, copy, write).forEach(part -> part.setVisible(isOpen));
+            body.setManaged(isOpen);
+            shown.filter(_ -> isOpen).ifPresent(this::scrollToChanges);
+            setMinHeight(isOpen ? 0 : USE_PREF_SIZE);
+            setMaxHeight(isOpen ? Double.MAX_VALUE : USE_PREF_SIZE);
+        });
+    }
+
+    BooleanProperty openProperty() {
+        return open;
     }
 
     private ScriptView script() {
@@ -74,7 +94,7 @@ final class ScriptPane extends VBox {
             script = present;
             VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(present);
             VBox.setVgrow(scroll, Priority.ALWAYS);
-            getChildren().add(scroll);
+            body.getChildren().add(scroll);
         }
         return present;
     }
@@ -96,7 +116,7 @@ final class ScriptPane extends VBox {
         shown = Optional.of(compared);
         script().show(compared.shown(), Highlight.SHELL);
         if (fresh) {
-            script().scroll(ChangeLines.first(compared.shown().text()) - 2);
+            scrollToChanges(compared);
         }
         List<String> steps = compared.script().leftOut().stream().map(LeftOut::message).toList();
         tell(hands, "Manual steps. ", steps, steps);
@@ -109,6 +129,10 @@ final class ScriptPane extends VBox {
                 settings.stream().map(OperatorSetting::line).toList());
         copy.setDisable(compared.script().text().isEmpty());
         write.setDisable(compared.script().text().isEmpty());
+    }
+
+    private void scrollToChanges(Compared compared) {
+        script().scroll(ChangeLines.first(compared.shown().text()) - 2);
     }
 
     /// @param all what the tooltip says

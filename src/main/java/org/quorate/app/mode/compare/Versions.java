@@ -77,6 +77,15 @@ final class Versions {
         chosen.remove(version);
     }
 
+    /// Names a version for people who do not know which file is open.
+    String heading(Version version) {
+        Optional<String> file = store.path().map(path -> path.getFileName().toString());
+        if (version == screen) {
+            return file.orElse(version.title());
+        }
+        return file.filter(_ -> version.origin() instanceof Path).map(name -> name + ", ").orElse("") + version.title();
+    }
+
     boolean isAnother(Version version) {
         return version == another;
     }

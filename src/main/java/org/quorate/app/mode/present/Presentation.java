@@ -55,6 +55,7 @@ public final class Presentation {
     private final Host host;
     private final Newest drawing;
     private final PresentKeys keys;
+    private final PresentedPage pageOfMode;
     private final EventHandler<KeyEvent> pressed;
     private final EventHandler<KeyEvent> typed;
     private @Nullable Screen screen;
@@ -78,11 +79,17 @@ public final class Presentation {
         this.host = host;
         drawing = new Newest(tasks);
         keys = new PresentKeys(this, session, selection);
+        pageOfMode = new PresentedPage(host.stage(), actions);
         pressed = keys::pressed;
         typed = keys::typed;
         session.listen((_, _) -> refreshSoon());
         selection.listen(this::refreshSoon);
         host.modes().listen(this::refreshSoon);
+        host.modes().listen(() -> {
+            if (host.modes().page().isEmpty()) {
+                pageOfMode.leave();
+            }
+        });
         host.canvas().model().listen(this::refreshSoon);
         host.views().shownProperty().subscribe(this::refreshSoon);
         host.themes().themeProperty().subscribe(this::refreshSoon);
@@ -94,8 +101,10 @@ public final class Presentation {
         actions.bind(Command.PRESENT, Handler.when(() -> isOn() || isPossible.getAsBoolean(), () -> {
             if (isOn()) {
                 leave();
+            } else if (pageOfMode.isOn()) {
+                pageOfMode.leave();
             } else {
-                enter(layers, samples.get());
+                host.modes().page().ifPresentOrElse(page -> pageOfMode.enter(layers, page), () -> enter(layers, samples.get()));
             }
         }));
     }

@@ -17,6 +17,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.skin.ComboBoxListViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import javafx.util.Subscription;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class CompareModeTest {
         window.commit(Edit.of("Change", _ -> after));
         window.run(Command.COMPARE);
         window.settle();
+        window.fire("#tab-by-consequence");
         return file;
     }
 
@@ -174,6 +176,7 @@ class CompareModeTest {
         assertThat(window.labels(".difference-change .label")).noneMatch(text -> text.contains("geheim42"));
         Path file = window.home().resolve("change.sh");
         window.dialogs().willChoose(file);
+        window.fire("#compare-script-fold");
         window.fire("#compare-save");
         assertThat(file).isExecutable().content().contains("geheim42");
     }
@@ -279,5 +282,42 @@ class CompareModeTest {
 
         assertThat(window.lookup("#compare-canvas-now").queryAs(ComparedCanvas.class).viewport().visible().right()).isGreaterThan(2000);
         window.fire("#compare-over");
+    }
+
+    @Test
+    void aComparisonStartsWithTheSummaryAndAFoldedScript(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").resource("db").votes("node1", 2).design());
+        Region script = window.lookup(".compare-script-pane").query();
+        window.fire("#compare-script-fold");
+        window.settle();
+        assertThat(script.getHeight()).isGreaterThan(150);
+        window.run(Command.COMPARE);
+
+        window.run(Command.COMPARE);
+        window.settle();
+
+        assertThat(script.getHeight()).isLessThan(50);
+        assertThat(window.lookup("#compare-save").query().isVisible()).isFalse();
+        assertThat(window.labels("#compare-summary .label")).containsSubsequence("Goals", "Single failures", "Survives",
+                "db down");
+        window.type(KeyCode.F8);
+        assertThat(window.lookup("#by-consequence").queryListView().getSelectionModel().getSelectedItem()).isNotNull();
+        window.run(Command.VIEW_GOALS);
+        assertThat(window.lookup("#compare-summary").tryQuery()).isPresent();
+    }
+
+    @Test
+    void aComparisonIsPresentedAndContinuesAfterwards(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+
+        window.run(Command.PRESENT);
+
+        assertThat(window.labels("#compare-slide .summary-heading")).contains("Goals", "Equipment that differs");
+        assertThat(window.labels("#compare-slide .compare-version")).satisfiesExactly(
+                before -> assertThat(before).startsWith("three-node.yaml, saved "), now -> assertThat(now).isEqualTo("three-node.yaml"));
+        window.tap(KeyCode.ESCAPE);
+        window.settle();
+        assertThat(window.lookup("#compare-slide").tryQuery()).isEmpty();
+        assertThat(window.lookup("#compare").tryQuery()).isPresent();
     }
 }
