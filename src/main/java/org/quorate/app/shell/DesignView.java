@@ -46,9 +46,6 @@ public interface DesignView {
     /// Shows the matches of a search; empty: the search has ended.
     void seek(Collection<ElementId> ids);
 
-    /// Returns whether all of the objects are in view.
-    boolean shows(Collection<ElementId> ids);
-
     /// Starts renaming an object in place, and returns whether that is possible.
     default boolean rename(ElementId id) {
         return false;

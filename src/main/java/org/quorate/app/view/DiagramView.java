@@ -237,11 +237,6 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     }
 
     @Override
-    public boolean shows(Collection<ElementId> ids) {
-        return area(ids).map(lens.viewport().visible()::contains).orElse(true);
-    }
-
-    @Override
     public boolean cancelGesture() {
         return pointer().cancel();
     }

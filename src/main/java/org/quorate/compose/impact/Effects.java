@@ -69,6 +69,7 @@ final class Effects {
         }
     }
 
+    /// Omits what only the balance of a fresh start moves between cluster nodes.
     private void addPlaces() {
         Map<String, List<String>> moved = new LinkedHashMap<>();
         Map<String, List<String>> staying = new LinkedHashMap<>();
@@ -77,7 +78,9 @@ final class Effects {
             Optional<Node> old = Transition.place(before, transition.earlier(service).orElseThrow());
             Optional<Node> now = Transition.place(after, service);
             if (now.isPresent() && !old.flatMap(transition::successor).equals(now)) {
-                moved.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
+                if (transition.displaces(service) || !now.get().isClusterNode()) {
+                    moved.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
+                }
             } else if (now.isPresent() && old.filter(transition::changes).isPresent()) {
                 staying.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
             } else if (now.isEmpty() && old.isPresent()) {

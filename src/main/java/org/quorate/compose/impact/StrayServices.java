@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.compose.Draft;
@@ -53,37 +52,27 @@ final class StrayServices {
         if (places.stream().noneMatch(Node::isClusterNode)) {
             return false;
         }
-        Optional<Node> lostHome = home(transition, service).filter(node -> node.kind() == Node.Kind.GUEST && !preferred.contains(node));
-        if (lostHome.filter(places::contains).isPresent()) {
+        Resource earlier = transition.earlier(service).orElseThrow();
+        Optional<Node> old = Transition.place(transition.before(), earlier);
+        boolean losesItsGuest = old.filter(Transition.preferred(transition.before(), earlier)::contains).flatMap(transition::successor)
+                .filter(node -> node.kind() == Node.Kind.GUEST && places.contains(node)).isPresent();
+        if (losesItsGuest && preferred.isEmpty()) {
             return true;
         }
         Optional<Node> guest = Transition.place(transition.after(), service).filter(node -> node.kind() == Node.Kind.GUEST);
         if (guest.isEmpty() || preferred.contains(guest.get())) {
             return false;
         }
-        Resource earlier = transition.earlier(service).orElseThrow();
-        Optional<Node> old = Transition.place(transition.before(), earlier);
         if (old.flatMap(transition::successor).equals(guest)) {
             return false;
         }
-        boolean isDisplaced = old.filter(transition::changes).isPresent() || isDetached(transition, service)
-                || !Transition.preferred(transition.before(), earlier).equals(preferred)
-                || transition.before().facts().locations().of(earlier).size() != facts.locations().of(service).size();
-        return isDisplaced || !facts.guests().inside(guest.get()).isEmpty();
-    }
-
-    /// Whether the group around a service is deleted, or a resource with which it ran.
-    private static boolean isDetached(Transition transition, Resource service) {
-        Facts facts = transition.before().facts();
-        Resource outermost = facts.resources().outermost(transition.earlier(service).orElseThrow());
-        return Stream.concat(Stream.of(outermost), facts.colocations().followed(outermost).stream())
-                .anyMatch(each -> !transition.after().topology().elements().contains(each.id()));
+        return transition.displaces(service) || !facts.guests().inside(guest.get()).isEmpty();
     }
 
     /// Returns the node to which a deleted resource had tied a service.
     private static Optional<Node> home(Transition transition, Resource service) {
         Resource earlier = transition.earlier(service).orElseThrow();
-        return Transition.place(transition.before(), earlier).filter(_ -> isDetached(transition, service))
+        return Transition.place(transition.before(), earlier).filter(_ -> transition.detaches(service))
                 .filter(Transition.preferred(transition.before(), earlier)::contains).flatMap(transition::successor);
     }
 

@@ -69,6 +69,22 @@ record Transition(Draft before, Draft after) {
                 .flatMap(each -> facts.locations().preferred(each).stream()).distinct().toList();
     }
 
+    /// Whether the node or the constraints of a service change. Otherwise it can move only because Pacemaker balances the nodes.
+    boolean displaces(Resource service) {
+        Resource earlier = earlier(service).orElseThrow();
+        return place(before, earlier).map(this::changes).orElse(true) || detaches(service)
+                || !preferred(before, earlier).equals(preferred(after, service))
+                || before.facts().locations().of(earlier).size() != after.facts().locations().of(service).size();
+    }
+
+    /// Whether the group around a service is deleted, or a resource with which it ran.
+    boolean detaches(Resource service) {
+        Facts facts = before.facts();
+        Resource outermost = facts.resources().outermost(earlier(service).orElseThrow());
+        return Stream.concat(Stream.of(outermost), facts.colocations().followed(outermost).stream())
+                .anyMatch(each -> !after.topology().elements().contains(each.id()));
+    }
+
     Optional<VirtualMachine> vm(Resource resource) {
         return after.topology().find(References.machine(resource), VirtualMachine.class);
     }

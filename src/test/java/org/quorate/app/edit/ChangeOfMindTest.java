@@ -22,6 +22,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -89,6 +90,16 @@ class ChangeOfMindTest {
 
         assertThat(window.design()).isSameAs(beyondLimit);
         assertThat(window.labels("#role-result")).containsExactly("guest1 keeps its role.");
+    }
+
+    @Test
+    void removingTheLastAllowedNodeAsksToo(TestWindow window) throws Exception {
+        window.select(Room.id(open(window), Primitive.class, "timetable"));
+        window.settle();
+        window.dialogs().willAgree();
+        window.fire("#remove-constraint");
+
+        assertThat(Room.allowed(window.design(), "timetable")).containsExactly("node1", "kvm-b", "node3");
     }
 
     @Test

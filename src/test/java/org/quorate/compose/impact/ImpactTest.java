@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.MachineRole;
 import org.quorate.compose.Offer;
 import org.quorate.compose.consequences.Consequences;
@@ -114,6 +115,12 @@ class ImpactTest {
         assertThat(guest.question()).isEmpty();
         assertThat(guest.effects()).contains("timetable stays on guest1");
         assertThat(deleting(design, Machine.class, "guest2").question()).isEmpty();
+    }
+
+    @Test
+    void vmsThatOnlyTheBalanceMovesAreNotNamed() {
+        assertThat(deleting(FixedDesigns.named("three-node-remotes-guests"), Machine.class, "guest1").effects())
+                .noneMatch(sentence -> sentence.contains("move"));
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class InspectorPanel implements Panel {
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts,
                 Set.of());
-        resources = new ResourceControls(new ResourceContext(session, selection, context, advice));
+        resources = new ResourceControls(new ResourceContext(session, selection, context, advice, dialogs));
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
         nodeSections = new NodeSections(session, tasks, actions, go);

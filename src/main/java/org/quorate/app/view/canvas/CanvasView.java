@@ -499,7 +499,7 @@ public final class CanvasView extends Region implements DesignView {
         return model.links().selected().map(model.links()::removal);
     }
 
-    @Override
+    /// Whether all of these objects are in sight.
     public boolean shows(Collection<ElementId> ids) {
         return ids.stream().flatMap(id -> model.drawn().boundsOf(id).stream()).allMatch(model::shows);
     }

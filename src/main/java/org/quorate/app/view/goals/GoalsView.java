@@ -122,11 +122,6 @@ public final class GoalsView implements DesignView {
     }
 
     @Override
-    public boolean shows(Collection<ElementId> ids) {
-        return false;
-    }
-
-    @Override
     public boolean leave() {
         return details.leave();
     }

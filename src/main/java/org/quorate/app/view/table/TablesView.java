@@ -193,11 +193,6 @@ public final class TablesView extends Region implements DesignView {
     }
 
     @Override
-    public boolean shows(Collection<ElementId> ids) {
-        return grid().filter(tab -> tab.visible().rowsOf(ids).stream().allMatch(tab.sheet().grid()::isInView)).isPresent();
-    }
-
-    @Override
     public boolean rename(ElementId id) {
         reveal(List.of(id));
         return grid().flatMap(tab -> tab.visible().rowsOf(List.of(id)).stream()

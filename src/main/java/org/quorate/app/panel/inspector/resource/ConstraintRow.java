@@ -42,7 +42,7 @@ final class ConstraintRow {
             (index == 0 ? peer : details).getChildren().add(control);
         }
         Button remove =
-                Buttons.icon("remove-constraint", "mdi2c-close", "Remove constraint", () -> context.session().commit(row.removal()));
+                Buttons.icon("remove-constraint", "mdi2c-close", "Remove constraint", () -> context.remove(row.removal()));
         details.getChildren().add(remove);
     }
 

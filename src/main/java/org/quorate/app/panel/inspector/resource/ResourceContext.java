@@ -10,6 +10,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.dialog.impact.ImpactDialog;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.panel.inspector.editor.Editor;
@@ -20,14 +22,21 @@ import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.kind.Kinds;
+import org.quorate.compose.impact.Impact;
 import org.quorate.compose.services.Advice;
 import org.quorate.compose.services.Setting;
 import org.quorate.finding.Fix;
+import org.quorate.model.edit.Edit;
 
 /// The parts of the window that the resource controls use.
 ///
 /// @param fixes applies a fix if it is safe
-public record ResourceContext(DesignSession session, Selection selection, FormContext forms, Consumer<Fix> fixes) {
+public record ResourceContext(DesignSession session, Selection selection, FormContext forms, Consumer<Fix> fixes, Dialogs dialogs) {
+
+    /// Removes constraints, but asks first if a service would move into a guest node.
+    void remove(Edit removal) {
+        new ImpactDialog(session, dialogs).ask(removal, List.of()).map(Impact::edit).ifPresent(session::commit);
+    }
 
     /// A text field for the setting that a supplier returns at the time of the edit.
     Editor<String> field(String prompt, Supplier<Setting> setting) {

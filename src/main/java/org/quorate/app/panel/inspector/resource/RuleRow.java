@@ -23,7 +23,7 @@ final class RuleRow extends VBox {
         Hyperlink details = new Hyperlink("Show details");
         details.setOnAction(_ -> context.forms().go().accept(constraint.id()));
         Button remove = Buttons.icon("remove-rule", "mdi2c-close", "Remove rule",
-                () -> context.session().commit(Edit.remove("Remove " + constraint.name(), List.of(constraint.id()))));
+                () -> context.remove(Edit.remove("Remove " + constraint.name(), List.of(constraint.id()))));
         getChildren().addAll(
                 ResourceContext.line(ResourceContext.title("Location rule", first.name()), ResourceContext.gap(), details, remove),
                 field);
