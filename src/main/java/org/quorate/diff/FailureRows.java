@@ -1,7 +1,10 @@
 package org.quorate.diff;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.diff.SummaryRow.Cell;
 import org.quorate.model.FailureKind;
@@ -47,23 +50,41 @@ final class FailureRows {
     private static Optional<Cell> cell(GoalMatrix matrix, FailureKind kind) {
         List<GoalCell> cells = matrix.cells().stream().filter(cell -> cell.kind() == kind).toList();
         return matrix.columns().stream().filter(column -> column.kind() == kind && !column.failures().isEmpty()).findFirst()
-                .map(column -> outage(cells).or(() -> clusterHarm(column)).or(() -> doubt(column, cells)).orElseGet(() -> survival(cells)));
+                .map(column -> outage(column, cells).or(() -> clusterHarm(column)).or(() -> doubt(column, cells)).orElseGet(() -> survival(
+                        cells)));
     }
 
     private static List<GoalTrial> trials(GoalCell cell) {
         return cell.trials().isEmpty() ? cell.worst().stream().toList() : cell.trials();
     }
 
-    /// Names the worst failure, and the services that are down after it.
-    private static Optional<Cell> outage(List<GoalCell> cells) {
-        Optional<GoalTrial> worst = cells.stream().flatMap(cell -> trials(cell).stream()).filter(trial -> trial.effect().isDown())
-                .max(GoalTrial.BY_IMPACT);
-        return worst.map(shown -> {
-            List<String> down = cells.stream().filter(cell -> isDownAfter(cell, shown)).map(cell -> cell.service().name()).toList();
-            boolean damagesData = shown.effect().state() == ServiceEffect.State.TWO_WRITERS;
-            String value = damagesData ? shown.effect().state().label() : subject(down, cells.size()) + " down";
-            return Cell.of(GoalVerdict.NOT_MET, value, GoalChanges.condition(shown).strip());
+    /// Counts the services that some failure leaves down, and names the failure that does so to most of them. They are only "at risk" if
+    /// that takes several failures or placements.
+    private static Optional<Cell> outage(GoalColumn column, List<GoalCell> cells) {
+        List<String> affected = new ArrayList<>();
+        Map<List<?>, List<GoalTrial>> byCase = new LinkedHashMap<>();
+        for (GoalCell cell : cells) {
+            List<GoalTrial> outages = trials(cell).stream().filter(trial -> trial.effect().isDown()).toList();
+            if (!outages.isEmpty()) {
+                affected.add(cell.service().name());
+            }
+            for (GoalTrial trial : outages) {
+                byCase.computeIfAbsent(List.of(trial.failure(), trial.preparation()), _ -> new ArrayList<>()).add(trial);
+            }
+        }
+        Comparator<List<GoalTrial>> byHarm = Comparator.comparing(FailureRows::damagesData).thenComparingInt(List::size);
+        return byCase.values().stream().max(byHarm).map(worst -> {
+            GoalTrial shown = worst.getFirst();
+            boolean isWhole = worst.size() == affected.size();
+            String value = damagesData(worst) ? ServiceEffect.State.TWO_WRITERS.label()
+                    : subject(affected, cells.size()) + (isWhole ? " down" : " at risk");
+            String quorum = column.withoutQuorum().contains(shown.failure()) ? "; no quorum" : "";
+            return Cell.of(GoalVerdict.NOT_MET, value, ((isWhole ? "" : "for example") + GoalChanges.condition(shown)).strip() + quorum);
         });
+    }
+
+    private static boolean damagesData(List<GoalTrial> trials) {
+        return trials.stream().anyMatch(trial -> trial.effect().state() == ServiceEffect.State.TWO_WRITERS);
     }
 
     private static String subject(List<String> services, int all) {
@@ -71,11 +92,6 @@ final class FailureRows {
             return services.getFirst();
         }
         return services.size() == all ? "All services" : services.size() + " of " + Count.of(all, "service");
-    }
-
-    private static boolean isDownAfter(GoalCell cell, GoalTrial shown) {
-        return trials(cell).stream().anyMatch(trial -> trial.effect().isDown() && trial.failure().equals(shown.failure())
-                && trial.preparation().equals(shown.preparation()));
     }
 
     private static Optional<Cell> clusterHarm(GoalColumn column) {

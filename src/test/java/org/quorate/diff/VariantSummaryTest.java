@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignFile;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -38,7 +39,7 @@ class VariantSummaryTest {
         assertThat(values(summary.failures())).contains("Any host: Survives | Survives", "Network: All services down | Survives",
                 "Storage: All services down | All services down");
         assertThat(summary.failures()).filteredOn(SummaryRow::isDecisive).extracting(row -> row.before().detail())
-                .containsExactly("if sw-1 fails");
+                .containsExactly("if sw-1 fails; no quorum");
         assertThat(values(summary.equipment())).containsExactly("Racks: 1 | 2", "Hosts: 3 | 5", "Switches: 1 | 2", "Ports: 14 | 22",
                 "Power connections: 10 | 12", "BMCs: 3 | 5", "Watchdogs: 3 | 5");
         assertThat(summary.equipment()).extracting(row -> row.now().detail()).contains("with remote1, remote2");
@@ -59,6 +60,15 @@ class VariantSummaryTest {
 
         assertThat(summary(fenced, unfenced).failures()).filteredOn(row -> row.topic().equals(FailureKind.HOST.label())).singleElement()
                 .satisfies(row -> assertThat(row.now().verdict()).contains(GoalVerdict.NOT_MET));
+    }
+
+    @Test
+    void servicesThatDifferentFailuresStopAreAllCounted() {
+        Design sample = FixedDesigns.named("three-node-remotes-guests");
+
+        assertThat(values(summary(sample, sample.withScenarios(List.of())).failures()))
+                .contains("Any host: 2 of 6 services at risk | 2 of 6 services at risk",
+                        "Storage: 4 of 6 services down | 4 of 6 services down");
     }
 
     @Test

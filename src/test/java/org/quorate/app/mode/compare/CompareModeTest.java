@@ -298,8 +298,8 @@ class CompareModeTest {
 
         assertThat(script.getHeight()).isLessThan(50);
         assertThat(window.lookup("#compare-save").query().isVisible()).isFalse();
-        assertThat(window.labels("#compare-summary .label")).containsSubsequence("Goals", "Single failures", "Survives",
-                "db down");
+        assertThat(window.labels("#compare-summary .label")).containsSubsequence("Goals", "Single failures", "Survives")
+                .anyMatch(text -> text.endsWith("; no quorum"));
         window.type(KeyCode.F8);
         assertThat(window.lookup("#by-consequence").queryListView().getSelectionModel().getSelectedItem()).isNotNull();
         window.run(Command.VIEW_GOALS);
