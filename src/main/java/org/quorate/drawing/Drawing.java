@@ -96,7 +96,7 @@ public final class Drawing {
 
     /// @param prospect how things stand in a what-if
     public Drawing(Scene scene, TextMeasure measure, Prospect prospect) {
-        this(scene, measure, prospect, directory(scene), Emphasis.of(prospect, scene.arrangement()), DiffMarks.NONE);
+        this(scene, measure, prospect, directory(scene), Emphasis.ALL, DiffMarks.NONE);
     }
 
     /// @param traces of an earlier design
@@ -138,10 +138,9 @@ public final class Drawing {
 
     /// The same, with all but some boxes stepping back.
     ///
-    /// @param lit empty: only what a what-if has not changed steps back
+    /// @param lit empty: all keep their colours
     public Drawing lighting(Optional<Set<BoxId>> lit) {
-        return new Drawing(scene, measure, prospect, directory, lit.map(Emphasis::of).orElseGet(() -> Emphasis.of(prospect, scene.arrangement())),
-                traces);
+        return new Drawing(scene, measure, prospect, directory, lit.map(Emphasis::of).orElse(Emphasis.ALL), traces);
     }
 
     /// The same with other findings.

@@ -165,6 +165,18 @@ class DrawingTest {
     }
 
     @Test
+    void aFindingAboutManyAlikeObjectsIsMarkedOnce() {
+        List<ElementId> hosts = Stream.of("host2", "host3", "host4", "host5").map(Designs::id).toList();
+        Finding ofMany = new Finding("A", Severity.INFO, "", hosts, List.of(), List.of());
+        Finding ofOne = new Finding("B", Severity.INFO, "", List.of(hosts.getLast()), List.of(), List.of());
+        Scene scene = drawing(Designs.cluster().hosts(5).design(), ofMany, ofOne).scene();
+        List<BoxId> boxes = hosts.stream().map(host -> scene.arrangement().show(host).orElseThrow().id()).toList();
+
+        assertThat(boxes).map(box -> scene.worst(box).map(Map.Entry::getValue).orElse(0)).containsExactly(1, 0, 0, 1);
+        assertThat(scene.found()).as("the Findings overlay shows them all").containsExactlyInAnyOrderElementsOf(boxes);
+    }
+
+    @Test
     void fenceDevicesBelowOthersLieOverNone() {
         Design design = sample();
         for (int i = 0; i < 6; i++) {

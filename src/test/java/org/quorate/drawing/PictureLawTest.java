@@ -148,10 +148,10 @@ class PictureLawTest {
     }
 
     @Test
-    void whatDidNotChangeIsDimmedAndAMovedGuestIsFilled() throws Exception {
+    void survivorsKeepTheirColoursAndAMovedGuestIsFilled() throws Exception {
         Reading failed = failing(Scene.of(FixedDesigns.named("three-node-remotes-guests")), "host:node3", EDITING.getLast());
 
-        assertThat(failed.inks("remote1")).allMatch(Ink.Blend.class::isInstance);
+        assertThat(failed.inks("remote1")).contains(Token.REMOTE).noneMatch(Ink.Blend.class::isInstance);
         assertThat(failed.inks("node3")).noneMatch(Ink.Blend.class::isInstance);
         assertThat(failed.inks("guest1")).contains(Token.RECOVER, Token.ON_FILL);
     }

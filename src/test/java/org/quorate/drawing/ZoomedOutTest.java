@@ -102,4 +102,12 @@ class ZoomedOutTest {
                 .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE && NetworkColours.isOfNetwork(link.ink())).hasSize(2)
                 .allSatisfy(link -> assertThat(link.route()).hasSize(2));
     }
+
+    @Test
+    void theCellOfAHostIsFilledWithItsRole() {
+        Placed cell = SCENE.seen(FAR).show(id("r2n8")).orElseThrow();
+
+        assertThat(new Drawing(SCENE, new BundledFonts()).group(cell, FAR).shapes()).extracting(Shape::ink)
+                .containsAnyOf(Token.MEMBER_SOFT, Token.REMOTE_SOFT, Token.OPAQUE_SOFT);
+    }
 }

@@ -55,7 +55,8 @@ public final class CompactLook implements Look {
             return;
         }
         if (Summary.isCell(placed)) {
-            pen.ground(Token.HOST, placed.kind() == Kind.HOST ? role(placed).ink() : Token.HOST_LINE);
+            boolean isHost = placed.kind() == Kind.HOST;
+            pen.ground(isHost ? role(placed).soft() : Token.HOST, isHost ? role(placed).ink() : Token.HOST_LINE);
             return;
         }
         double middle = seen.headingMiddle(placed);

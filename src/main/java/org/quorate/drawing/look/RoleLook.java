@@ -28,7 +28,7 @@ public record RoleLook(MachineRole role) {
         return Stream.of(MachineRole.values()).anyMatch(role -> new RoleLook(role).soft() == ink);
     }
 
-    private Token soft() {
+    Token soft() {
         return switch (role) {
             case MEMBER -> Token.MEMBER_SOFT;
             case REMOTE -> Token.REMOTE_SOFT;

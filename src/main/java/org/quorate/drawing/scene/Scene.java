@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class Scene {
     private final ShownDevices asked;
     private final ShownDevices devices;
     private final Map<BoxId, List<Finding>> findings = new HashMap<>();
+    private final Set<BoxId> concerned = new HashSet<>();
     private volatile ZoomedArrangement seen;
 
     /// @param facts    of the design's topology
@@ -63,8 +65,9 @@ public final class Scene {
         this.seen = whole.showing(devices);
         this.arrangement = seen.arrangement();
         for (Finding finding : findings) {
-            finding.subjects().stream().flatMap(subject -> arrangement.show(subject).stream()).map(Placed::id).distinct()
-                    .forEach(box -> this.findings.computeIfAbsent(box, _ -> new ArrayList<>()).add(finding));
+            List<Placed> boxes = MarkedBoxes.concerned(finding, arrangement);
+            boxes.forEach(box -> concerned.add(box.id()));
+            MarkedBoxes.among(boxes).forEach(box -> this.findings.computeIfAbsent(box, _ -> new ArrayList<>()).add(finding));
         }
     }
 
@@ -160,9 +163,9 @@ public final class Scene {
         return present;
     }
 
-    /// The boxes at which something was found.
+    /// The boxes at which something was found, also those that leave the mark to the first of their kind.
     public Set<BoxId> found() {
-        return Set.copyOf(findings.keySet());
+        return Set.copyOf(concerned);
     }
 
     /// The worst severity found at a box and at its contents that a view only counts. A finding about several of them counts once.
