@@ -22,7 +22,7 @@ final class InfrastructureForm extends GridPane {
 
     private final ComboBox<Optional<CablePattern>> cabling = ChoiceWords.box("plan-cabling",
             List.of(Optional.of(CablePattern.TWO_SWITCHES), Optional.of(CablePattern.TOP_OF_RACK), Optional.of(CablePattern.ONE_SWITCH),
-                    Optional.empty()),
+                    Optional.of(CablePattern.EXISTING_SWITCH), Optional.empty()),
             choice -> choice.map(InfrastructureForm::label).orElse("Not yet"), FIELD);
     private final ComboBox<Integer> siteLinks = ChoiceWords.box("plan-site-links", List.of(2, 1, 0),
             count -> count == 0 ? "Not specified" : Count.of(count, "link") + " between the sites", FIELD);
@@ -46,7 +46,8 @@ final class InfrastructureForm extends GridPane {
             case ONE_SWITCH -> "One switch for each network";
             case TWO_SWITCHES -> "Two switches in each site";
             case TOP_OF_RACK -> "Switches per rack, with uplinks";
-            case EXISTING_SWITCH, HOST_PORT -> throw new IllegalArgumentException(pattern + " is only for BMCs");
+            case EXISTING_SWITCH -> "One switch in each site";
+            case HOST_PORT -> throw new IllegalArgumentException(pattern + " is only for BMCs");
         };
     }
 

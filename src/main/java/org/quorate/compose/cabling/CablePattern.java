@@ -11,7 +11,7 @@ public enum CablePattern {
     TWO_SWITCHES,
     /// Switches in each rack, with uplinks to two core switches in each site.
     TOP_OF_RACK,
-    /// For BMCs and PDUs: a cable to a switch of another network, which then carries this one too.
+    /// A cable to a switch of another network, which then carries this one too. If all networks do so, each site has one switch.
     EXISTING_SWITCH,
     /// For BMCs: no cable, but a port of the host. PDUs use an existing switch.
     HOST_PORT;

@@ -56,7 +56,7 @@ final class RowProposal {
         proposal.addRings();
         proposal.addOthers();
         proposal.addSubnets();
-        return proposal.rows.stream().map(proposal::withPattern).toList();
+        return proposal.rows.stream().map(proposal::unlessIdle).map(proposal::withPattern).toList();
     }
 
     private Stream<Port> ports() {
@@ -173,6 +173,17 @@ final class RowProposal {
 
     private boolean isCabled(CableRow row) {
         return ports().anyMatch(port -> port.network().equals(row.id()) && port.through().isPresent());
+    }
+
+    /// If the BMCs are on other networks, a PDU that has no address is no reason for a management network and its switch.
+    private CableRow unlessIdle(CableRow row) {
+        if (row.purpose() != Network.Purpose.MANAGEMENT || topology.find(row.id()).isPresent() || devices.hosts().isEmpty()) {
+            return row;
+        }
+        Stream<Optional<CableRow>> ofBmcs = devices.hosts().stream()
+                .map(host -> CabledDevices.rowOf(host.bmcPort(), host.controller().flatMap(ManagementController::address), rows));
+        boolean isUsed = ofBmcs.anyMatch(Optional.of(row)::equals) || known.ofManagement().stream().anyMatch(row::contains);
+        return row.withWanted(row.isWanted() && isUsed);
     }
 
     /// A network that has cables keeps their pattern.

@@ -121,7 +121,7 @@ final class PlannedInfrastructure {
                 case CLUSTER -> row.link().orElse(0) == 0 || plan.secondLink().isPresent();
                 case SERVICE -> !ringHasServices || setup.carriesServices(row);
                 case STORAGE -> row.isWanted();
-                case MANAGEMENT -> plan.controllers().isPresent();
+                case MANAGEMENT -> row.isWanted() && plan.controllers().isPresent();
             };
             boolean isOnlyRing = row.link().isPresent() && plan.secondLink().isEmpty();
             boolean isRedundant = row.isRedundant() || isOnlyRing;

@@ -13,6 +13,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.blueprint.Distributions;
 import org.quorate.compose.cabling.CablePattern;
+import org.quorate.compose.cabling.CableRow;
+import org.quorate.compose.cabling.CablingSetup;
 import org.quorate.compose.cabling.SwitchFailures;
 import org.quorate.compose.copying.Copying;
 import org.quorate.compose.drop.Room;
@@ -24,10 +26,12 @@ import org.quorate.model.DistributionDefaults;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.rules.Checker;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rules;
@@ -172,5 +176,31 @@ class PlannedClusterTest {
                 Copying.duplicate(design, List.of(Room.id(design, Host.class, "remote1")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.get(more, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,node3,remote1,remote2");
         assertSound(ResourceRemedy.setParameter(Room.get(more, Primitive.class, "fence-remote2"), "ip", "10.0.9.99").apply(more));
+    }
+
+    private static Infrastructure cabled(CablePattern pattern) {
+        return new Infrastructure(Optional.of(pattern), 1, Infrastructure.Storage.ONE_ARRAY, Infrastructure.QnetdLocation.UNSPECIFIED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,1,1", "1,3,1", "2,2,2"})
+    void oneSwitchInEachSiteCarriesEveryNetwork(int sites, int racks, int switches) {
+        Design design = planned(sites, racks, 3, 1, 1, Plan.Service.NGINX, "10.0.0.200", cabled(CablePattern.EXISTING_SWITCH));
+
+        assertThat(design.topology().all(Switch.class)).hasSize(switches).allMatch(device -> device.networks().size() == 4);
+        assertThat(design.topology().all(Host.class).flatMap(host -> Ports.all(host).stream())).allMatch(port -> port.through()
+                .isPresent());
+    }
+
+    @Test
+    void aPduWithoutAnAddressGetsNoSwitchOfItsOwn() {
+        Plan.Machines none = new Plan.Machines(0, "");
+        Design design = PlannedCluster.of(new Plan("school", 1, 1, 1, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none,
+                new Plan.Machines(2, "10.0.0.101"), Optional.empty(), Optional.empty(), Optional.of("10.0.0.21"), "admin", true,
+                Optional.empty(), cabled(CablePattern.ONE_SWITCH)));
+
+        assertThat(design.topology().all(Switch.class)).hasSize(1);
+        CablingSetup again = new CablingSetup(design, Facts.of(design.topology()), List.of());
+        assertThat(again.proposal()).filteredOn(again::isNew).isNotEmpty().noneMatch(CableRow::isWanted);
     }
 }
