@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
@@ -16,14 +17,16 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.widget.control.Labels;
 import org.quorate.compose.addresses.Numbering;
 import org.quorate.model.edit.Edit;
-import org.quorate.text.Names;
+import org.quorate.text.Count;
 
 /// What is done to all nodes at once after a few questions. Each is one step.
 public final class Wizards {
 
     private static final double WIDTH = 460;
+    private static final double OUTCOME_HEIGHT = 130;
 
     private final DesignSession session;
     private final Dialogs dialogs;
@@ -46,7 +49,8 @@ public final class Wizards {
                         + "An unchanged group keeps its addresses; only missing ones are added.",
                 "Assign", questions, answers -> {
                     List<String> replaced = numbering.replaced(numbering.sparingEdit(answers));
-                    return replaced.isEmpty() ? "No existing address changes." : "Replaces addresses: " + Names.listed(replaced, 2) + ".";
+                    return replaced.isEmpty() ? "No existing address changes."
+                            : "Replaces " + Count.of(replaced.size(), "address", "addresses") + ":\n" + String.join("\n", replaced);
                 }, numbering::sparingEdit);
     }
 
@@ -58,10 +62,12 @@ public final class Wizards {
             Function<List<String>, String> preview, Function<List<String>, Edit> edit) {
         GridPane grid = new GridPane(12, 8);
         List<TextField> fields = new ArrayList<>();
-        Label outcome = new Label();
+        Label outcome = Labels.wrapped("", "muted");
         outcome.setId("outcome");
-        outcome.setWrapText(true);
-        outcome.getStyleClass().add("muted");
+        // The dialog keeps its size while the answers change.
+        ScrollPane scroll = new ScrollPane(outcome);
+        scroll.setFitToWidth(true);
+        scroll.setPrefHeight(OUTCOME_HEIGHT);
         Supplier<List<String>> answers = () -> fields.stream().map(TextField::getText).toList();
         questions.forEach((question, likely) -> {
             TextField field = new TextField(likely);
@@ -78,9 +84,7 @@ public final class Wizards {
             return preview.apply(answers.get());
         }));
         fields.forEach(field -> field.textProperty().subscribe(_ -> look.run()));
-        Label words = new Label(explanation);
-        words.setWrapText(true);
-        VBox content = new VBox(10, words, grid, outcome);
+        VBox content = new VBox(10, Labels.wrapped(explanation), grid, scroll);
         content.setPrefWidth(WIDTH);
         while (dialogs.confirm(heading, content, verb)) {
             try {

@@ -21,6 +21,7 @@ import org.quorate.compose.Addresses;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.compose.Draft;
 import org.quorate.compose.cabling.BmcAddresses;
+import org.quorate.compose.cabling.BondAddress;
 import org.quorate.compose.cabling.ConnectionPorts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -296,13 +297,18 @@ public final class Numbering {
         }
     }
 
-    /// The machine's ports on the links' networks have its node's addresses.
+    /// The machine has its node's address on the network of each link.
     private Machine connected(Machine machine, ClusterNode node) {
-        List<Optional<ElementId>> networks = corosync().links().stream().map(Corosync.Link::network).toList();
-        return machine.withPorts(machine.ports().stream().map(port -> {
-            int link = networks.indexOf(Optional.of(port.network()));
-            return link < 0 || link >= node.addresses().size() || port.isDynamic() ? port
-                    : new Port(port.network(), port.through(), Optional.of(node.addresses().get(link)));
-        }).toList());
+        List<Corosync.Link> links = corosync().links();
+        List<String> earlier = draft.topology().find(node.id(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of());
+        List<Port> ports = machine.ports();
+        Set<ElementId> done = new HashSet<>();
+        for (int link = 0; link < Math.min(links.size(), node.addresses().size()); link++) {
+            Optional<ElementId> network = links.get(link).network();
+            if (network.isPresent() && done.add(network.get())) {
+                ports = BondAddress.set(ports, network.get(), earlier.stream().skip(link).findFirst(), node.addresses().get(link));
+            }
+        }
+        return machine.withPorts(ports);
     }
 }

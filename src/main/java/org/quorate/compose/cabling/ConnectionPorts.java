@@ -1,6 +1,5 @@
 package org.quorate.compose.cabling;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +72,10 @@ public final class ConnectionPorts {
 
     /// Gives a new connection address to [its port][#portFor], unless a port has it already.
     public Machine following(Machine machine, Optional<String> old, String address) {
-        List<Port> ports = new ArrayList<>(machine.ports());
-        if (ports.stream().flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain)
-                .noneMatch(Addresses.plain(address)::equals)) {
-            portFor(machine, old, address)
-                    .ifPresent(port -> ports.set(ports.indexOf(port), new Port(port.network(), port.through(), Optional.of(address))));
-        }
-        return machine.withPorts(ports);
+        boolean isPresent = machine.ports().stream().flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain)
+                .anyMatch(Addresses.plain(address)::equals);
+        return portFor(machine, old, address).filter(_ -> !isPresent)
+                .map(port -> machine.withPorts(BondAddress.set(machine.ports(), port.network(), port.address(), address))).orElse(machine);
     }
 
     private Optional<Boolean> contains(Port port, String address) {

@@ -6,14 +6,17 @@ import static org.quorate.compose.drop.Room.facts;
 import static org.quorate.compose.drop.Room.get;
 import static org.quorate.compose.drop.Room.id;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.compose.drop.Room;
+import org.quorate.designfile.DesignFile;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 
@@ -70,5 +73,17 @@ class NumberingTest {
     void what_is_no_address_is_refused() {
         assertThatThrownBy(() -> numbering.edit(List.of("", "10.0.0.61", "10.0.0.101")))
                 .hasMessage("Enter an address such as 10.0.0.11.");
+    }
+
+    @Test
+    void aBondKeepsOneAddress() throws Exception {
+        Design school = DesignFile.read(Path.of("src/test/resources/cases/meeting/full.yaml")).design();
+
+        Design after = new Numbering(school, facts(school)).sparingEdit(List.of("172.20.5.31", "172.20.5.71")).apply(school);
+
+        assertThat(Ports.on(get(after, Host.class, "node1"), id("ring0"))).extracting(Port::address)
+                .containsExactly(Optional.of("172.20.5.31"), Optional.empty());
+        assertThat(Ports.on(get(after, Host.class, "remote1"), id("ring0"))).extracting(Port::address)
+                .containsExactly(Optional.of("172.20.5.71"), Optional.empty());
     }
 }
