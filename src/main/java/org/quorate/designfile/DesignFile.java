@@ -98,8 +98,12 @@ public final class DesignFile {
     }
 
     static Path backup(Path file, String next) {
-        String version = olderVersion(file, next).map(number -> ".v" + number).orElse("");
-        return file.resolveSibling(file.getFileName() + version + ".bak");
+        return olderVersion(file, next).map(number -> file.resolveSibling(file.getFileName() + ".v" + number + ".bak"))
+                .orElseGet(() -> plainBackup(file));
+    }
+
+    static Path plainBackup(Path file) {
+        return file.resolveSibling(file.getFileName() + ".bak");
     }
 
     private static Optional<Integer> olderVersion(Path file, String next) {

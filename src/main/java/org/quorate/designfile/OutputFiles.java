@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Writes exports, designs and other results without losing the user's files.
 ///
@@ -48,15 +49,28 @@ public final class OutputFiles {
 
     /// Saves a design, and keeps the byte order mark of its file. A file that already has this text is not touched.
     public Optional<String> saveDesign(Path file, String design) throws IOException {
+        return save(file, design, target -> DesignFile.backup(target, design));
+    }
+
+    /// The same for a file that the running program has created. No older release needs it, so a newer format keeps no copy for good.
+    public Optional<String> saveOwnDesign(Path file, String design) throws IOException {
+        return save(file, design, DesignFile::plainBackup);
+    }
+
+    private Optional<String> save(Path file, String design, UnaryOperator<Path> backupOf) throws IOException {
         String text = DesignFile.withByteOrderMarkOf(file, design);
-        return DesignFile.holds(file, text.getBytes(StandardCharsets.UTF_8)) ? Optional.empty() : rewrite(file, text);
+        return DesignFile.holds(file, text.getBytes(StandardCharsets.UTF_8)) ? Optional.empty() : rewrite(file, text, backupOf);
     }
 
     /// Writes the new version of a file that the user edits. The old version becomes `NAME.bak`, whoever wrote it.
     public Optional<String> rewrite(Path file, String text) throws IOException {
+        return rewrite(file, text, target -> DesignFile.backup(target, text));
+    }
+
+    private Optional<String> rewrite(Path file, String text, UnaryOperator<Path> backupOf) throws IOException {
         List<String> messages = new ArrayList<>();
         AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), target -> {
-            Path backup = DesignFile.backup(target, text);
+            Path backup = backupOf.apply(target);
             boolean isRecorded = checksums.addBackup(file, Files.readAllBytes(target));
             // without records, each save would keep another copy
             if (isRecorded || Files.notExists(numbered(target, 1))) {

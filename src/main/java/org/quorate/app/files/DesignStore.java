@@ -13,6 +13,7 @@ import javafx.util.Subscription;
 import org.quorate.app.document.DesignSession;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
+import org.quorate.designfile.OutputFiles;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -34,6 +35,8 @@ public final class DesignStore {
     private Runnable positionSource = () -> { };
     private FollowingDevices devices = FollowingDevices.NONE;
     private Optional<FileState> state = Optional.empty();
+    /// The last save of a file that this window has created, as long as nobody else has written it.
+    private Optional<FileState> created = Optional.empty();
     private Optional<Found> found = Optional.empty();
     private final List<Merge> merges = new ArrayList<>();
     private volatile Optional<Apart> apart = Optional.empty();
@@ -162,15 +165,21 @@ public final class DesignStore {
     /// @throws IOException with a sentence for users; file and session are as they were
     public Optional<String> save(Path file) throws IOException {
         savingListeners.forEach(Runnable::run);
+        boolean isCreated = !isKeptIn(file) || isOwn(file);
         Optional<String> kept = saveCopy(file);
         if (!isKeptIn(file)) {
             merges.clear();
         }
         path = Optional.of(file);
         state = FileState.of(file);
+        created = state.filter(_ -> isCreated);
         session.markSaved();
         listeners.forEach(Runnable::run);
         return kept;
+    }
+
+    private boolean isOwn(Path file) {
+        return isKeptIn(file) && created.flatMap(known -> FileState.of(file).filter(known::hasContentOf)).isPresent();
     }
 
     /// Whether this is the design's file, however it is spelled.
@@ -191,7 +200,8 @@ public final class DesignStore {
             throw new IOException("%s was not saved because Quorate could not open it again: %s This is a bug in Quorate. Undo the edit that caused it and save again."
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
-        return Places.ofUser().outputFiles().saveDesign(file, text);
+        OutputFiles files = Places.ofUser().outputFiles();
+        return isOwn(file) ? files.saveOwnDesign(file, text) : files.saveDesign(file, text);
     }
 
     /// The present design as a file of its own would hold it.

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Button;
@@ -15,6 +16,7 @@ import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
@@ -23,6 +25,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.document.DesignSession;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;
@@ -394,5 +397,35 @@ class SavingTest {
         assertThat(TestWindow.read(file).diagram().spots()).containsKey(Designs.id("host2"));
         assertThat(window.session().isUnsaved()).isFalse();
         assertThat(window.session().steps()).containsExactly("Delete");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAFileFromElsewhereIsKeptWhenItsFormatRises(boolean isCreatedHere, @TempDir Path folder) throws Exception {
+        Path file = folder.resolve("shop.yaml");
+        Design plain = Designs.cluster().nodes(2).resource("web").design();
+        DesignSession session = new DesignSession(plain, InstantSource.system());
+        DesignStore store = new DesignStore(session);
+        if (!isCreatedHere) {
+            DesignFile.write(file, plain, Comments.NONE);
+            store.open(Opened.read(file));
+        }
+        store.save(file);
+        session.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        store.save(file);
+        int format = formatOf(file);
+
+        Design withGoals = TestWindow.read(Path.of("src/test/resources/cases/meeting/cheap.yaml"));
+        session.restore(Edit.of("Add goals", _ -> withGoals));
+        store.save(file);
+
+        assertThat(formatOf(file)).isGreaterThan(format);
+        assertThat(Files.exists(folder.resolve("shop.yaml.v" + format + ".bak"))).isEqualTo(!isCreatedHere);
+        assertThat(folder.resolve("shop.yaml.bak")).exists();
+    }
+
+    private static int formatOf(Path file) throws Exception {
+        String line = Files.readAllLines(file).stream().filter(each -> each.startsWith("quorate: ")).findFirst().orElseThrow();
+        return Integer.parseInt(line.substring("quorate: ".length()));
     }
 }
