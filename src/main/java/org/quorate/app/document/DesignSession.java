@@ -36,6 +36,7 @@ public final class DesignSession {
     private final InstantSource clock;
     private final List<DesignListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> unchangedListeners = new CopyOnWriteArrayList<>();
     private final Map<Design, Design> amendments = new IdentityHashMap<>();
     private final RecentFacts recent = new RecentFacts();
     private FollowingDevices devices = FollowingDevices.NONE;
@@ -104,6 +105,19 @@ public final class DesignSession {
     /// @return whether the edit changed something
     /// @throws IllegalStateException when called from a listener
     public boolean commit(Edit edit) {
+        boolean changed = applyWithConsequences(edit);
+        if (!changed) {
+            unchangedListeners.forEach(Runnable::run);
+        }
+        return changed;
+    }
+
+    /// Adds a listener for commits that were refused or had no effect, after which a field may show a value that the design lacks.
+    public void listenUnchanged(Runnable listener) {
+        unchangedListeners.add(listener);
+    }
+
+    private boolean applyWithConsequences(Edit edit) {
         try {
             return apply(Consequences.added(edit, design(), this::isNew, devices::with));
         } catch (RefusedEdit refused) {

@@ -110,6 +110,8 @@ final class DifferenceTable {
         for (int i = 0; i < texts.size() && from + i < ids.size(); i++) {
             String text = texts.get(i).strip();
             if (!text.equals(text(column, from + i))) {
+                // The typing has ended, so the next refresh shows what the design has, also if it refuses this text.
+                fields.get(column).get(from + i).setUserData(null);
                 session.design().topology().find(ids.get(from + i))
                         .ifPresent(element -> changed.add(columns.get(column).write().apply(element, text)));
             }

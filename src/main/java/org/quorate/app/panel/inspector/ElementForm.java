@@ -40,11 +40,8 @@ final class ElementForm<R extends Record> {
         editor.showAll(present());
     }
 
-    /// If the session refuses the change, the fields show the design's values again.
     private void commit(UnaryOperator<R> change) {
-        if (!session.commit(ElementEdits.of(form, present(), change, session.design()))) {
-            show();
-        }
+        session.commit(ElementEdits.of(form, present(), change, session.design()));
     }
 
     private List<R> present() {

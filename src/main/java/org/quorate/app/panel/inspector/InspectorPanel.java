@@ -117,6 +117,7 @@ public final class InspectorPanel implements Panel {
     private final Runnable show;
     private List<Object> built = List.of();
     private List<Runnable> shows = List.of();
+    private boolean isBuilding;
     private Set<ElementId> locked = Set.of();
 
     /// @param tasks where agents of this machine are read
@@ -164,6 +165,7 @@ public final class InspectorPanel implements Panel {
         selection.listen(dependsOn::release);
         selection.listen(show);
         session.listen((before, after) -> show.run());
+        session.listenUnchanged(this::showValuesAgain);
         check.listen(this::showCards);
         show.run();
     }
@@ -229,6 +231,13 @@ public final class InspectorPanel implements Panel {
         new FieldFocus(scroll, fields, resources).focusNeeded();
     }
 
+    /// A field that a new selection removes commits as it loses the focus, and has nothing left to show.
+    private void showValuesAgain() {
+        if (!isBuilding) {
+            show.run();
+        }
+    }
+
     private void refresh() {
         List<Element> elements = selection.elements();
         List<Element> parts = elements.size() == 1 ? Related.parts(elements.getFirst(), session.facts()) : List.of();
@@ -243,7 +252,12 @@ public final class InspectorPanel implements Panel {
         Stream.concat(elements.stream(), parts.stream()).forEach(element -> wanted.add(List.of(element.id(), element.getClass())));
         if (!wanted.equals(built) || shows.isEmpty()) {
             built = wanted;
-            build(elements, parts);
+            isBuilding = true;
+            try {
+                build(elements, parts);
+            } finally {
+                isBuilding = false;
+            }
         } else {
             shows.forEach(Runnable::run);
         }

@@ -14,6 +14,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -222,5 +223,18 @@ class SeveralObjectsTest {
         assertThat(window.design().topology().all(Pdu.class)).extracting(Pdu::feed).containsOnly(Optional.of(feed.id()));
         assertThat(window.session().steps()).endsWith("Add " + feed.name());
         assertThat(feeds.getValue()).isEqualTo(Optional.of(feed.id()));
+    }
+
+    @Test
+    void aValueThatTheDesignDoesNotTakeIsReplacedByItsOwn() {
+        window.commit(Edit.of("Draw", _ -> Designs.cluster().nodes(2).links(1).design()));
+        select("node1", "node2");
+        window.unfold(".differences");
+        TextField last = (TextField) ((GridPane) body(".differences")).getChildren().filtered(TextField.class::isInstance).getLast();
+        String address = last.getText();
+
+        window.enter(last, "");
+
+        assertThat(last.getText()).isNotEmpty().isEqualTo(address);
     }
 }
