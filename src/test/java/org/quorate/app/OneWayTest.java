@@ -178,9 +178,9 @@ class OneWayTest {
     }
 
     @Test
-    void theOverlayListOffersPowerFencingAndPlacement() {
+    void theOverlayListOffersPowerNetworkFencingAndPlacement() {
         assertThat(Command.Submenu.OVERLAY.commands()).filteredOn(Command::isListed).extracting(Command::text).containsExactly("None",
-                "Power", "Fencing", "Placement");
+                "Power", "Network", "Fencing", "Placement");
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.quorate.FixedDesigns;
 import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.drawing.look.PortTags;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
@@ -110,6 +111,17 @@ class NodesFirstTest {
                 Long.MAX_VALUE);
 
         assertThat(SAMPLE.at(end).seen(View.at(0.62)).detail().level()).isEqualTo(Level.NAMES);
+    }
+
+    @Test
+    void theTagsOfTheLastRackStayInViewAndLeaveItsPortsFree() {
+        Placed host = SAMPLE.arrangement().show(ElementId.of("node3")).orElseThrow();
+        Rect visible = SAMPLE.arrangement().bounds().grown(12);
+
+        Rect tags = new PortTags(SAMPLE, FONTS).of(host.id(), _ -> true, View.at(0.66), visible).orElseThrow().bounds();
+
+        assertThat(visible.grown(4).contains(tags)).isTrue();
+        assertThat(tags.overlaps(host.footprint())).isFalse();
     }
 
     @Test

@@ -175,7 +175,7 @@ class SlideLawTest {
 
     @Test
     void stackedHostsAreNamedByTheirRange() throws Exception {
-        Design design = remoteRacks(15);
+        Design design = remoteRacks(24);
 
         assertThat(texts(design, Facts.of(design.topology()), slideOf(HardwarePicture.NORMAL))).contains("r9n1…20");
     }

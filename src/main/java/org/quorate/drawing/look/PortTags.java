@@ -64,14 +64,17 @@ public record PortTags(Scene scene, TextMeasure measure) {
         return tags.stream().map(tag -> new Tag(tag.lead, tag.y - up)).toList();
     }
 
-    /// The tags begin after the marks of missing and failed cables.
+    /// The tags begin after the marks of missing and failed cables. Without room there, they are below their ports.
     private Group draw(Placed card, List<Tag> tags, double zoom, Rect screen) {
         List<String> labels = tags.stream().map(tag -> tag.lead.label(card.id())).toList();
         double width = labels.stream().mapToDouble(label -> measure.width(label, FONT)).max().orElse(0) + 2 * PADDING;
-        double left = Math.min((card.bounds().right() + Cabling.STUB) * zoom, screen.right() - width);
+        double beside = (card.bounds().right() + Cabling.STUB) * zoom;
         double top = tags.getFirst().y - HEIGHT / 2;
         double height = tags.getLast().y + HEIGHT / 2 - top;
-        Rect area = new Rect(left, Math.max(screen.y(), Math.min(top, screen.bottom() - height)), width, height);
+        double below = (tags.size() == 1 ? top + HEIGHT : card.bounds().bottom() * zoom) + PADDING;
+        double y = beside + width <= screen.right() ? top : below;
+        Rect area = new Rect(Math.min(beside, screen.right() - width), Math.max(screen.y(), Math.min(y, screen.bottom() - height)), width,
+                height);
         NetworkColours colours = new NetworkColours(scene.topology());
         Pen pen = new Pen(View.at(1), measure, area.grown(2));
         pen.ground(Token.HOST, Token.HOST_LINE);

@@ -30,7 +30,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(ApplicationExtension.class)
 class ToolbarTest {
 
-    private static final List<Command> OVERLAYS = List.of(Command.OVERLAY_NONE, Command.OVERLAY_POWER, Command.OVERLAY_NETWORK);
+    private static final List<Command> OVERLAYS = List.of(Command.OVERLAY_NONE, Command.OVERLAY_POWER, Command.OVERLAY_QUORUM);
 
     private static final List<Command> VIEWS = List.of(Command.VIEW_HARDWARE, Command.VIEW_SERVICES);
 
@@ -85,9 +85,9 @@ class ToolbarTest {
         assertThat(choices.getItems()).filteredOn(MenuItem::isVisible).extracting(MenuItem::getText).containsExactly("None", "Power");
         Frames.after(choices.getItems().get(1)::fire);
         assertThat(choices.getText()).isEqualTo("Power");
-        Frames.after(() -> actions.run(Command.OVERLAY_NETWORK));
-        assertThat(choices.getText()).isEqualTo("Network");
+        Frames.after(() -> actions.run(Command.OVERLAY_QUORUM));
+        assertThat(choices.getText()).isEqualTo("Quorum");
         assertThat(choices.getItems()).as("another overlay is listed while it is on").allMatch(MenuItem::isVisible);
-        assertThat(runs).containsExactly(Command.OVERLAY_POWER, Command.OVERLAY_NETWORK);
+        assertThat(runs).containsExactly(Command.OVERLAY_POWER, Command.OVERLAY_QUORUM);
     }
 }

@@ -6,6 +6,7 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Picture;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.ShownDevices;
 import org.quorate.drawing.shape.View;
 import org.quorate.model.Design;
@@ -33,13 +34,14 @@ final class PictureSource {
         } else {
             View view = model.view();
             ShownDevices devices = model.devices();
-            arranging.run(() -> routed(source.get(), devices, view), this::arrived);
+            boolean labelsPorts = model.overlay() == Overlay.NETWORK;
+            arranging.run(() -> routed(source.get(), devices, view, labelsPorts), this::arrived);
         }
     }
 
     /// Routes the cables before the window's thread needs them.
-    private static Picture routed(Picture picture, ShownDevices devices, View view) {
-        picture.seen(View.at(1)).showing(devices).at(view).cables();
+    private static Picture routed(Picture picture, ShownDevices devices, View view, boolean labelsPorts) {
+        (labelsPorts ? picture.withPortLabels() : picture).seen(View.at(1)).showing(devices).at(view).cables();
         return picture;
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
@@ -31,6 +32,7 @@ public final class Picture {
     private final Arrangement arrangement;
     private final PreviousPositions seats;
     private final ZoomedArrangement full;
+    private @Nullable Picture labelled;
 
     private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
         this(design, facts, seats, before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
@@ -62,8 +64,11 @@ public final class Picture {
     }
 
     /// The same with the labels of ports. The next picture follows from the positions without them.
-    Picture withPortLabels() {
-        return new Picture(design, facts, seats, full.withPortLabels(design.diagram(), true));
+    public synchronized Picture withPortLabels() {
+        if (labelled == null) {
+            labelled = new Picture(design, facts, seats, full.withPortLabels(design.diagram(), true));
+        }
+        return labelled;
     }
 
     /// The same with each resource on the node that it has at a what-if step.
