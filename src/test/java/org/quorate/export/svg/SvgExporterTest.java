@@ -14,7 +14,9 @@ import org.quorate.FixedDesigns;
 import org.quorate.drawing.scene.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
+import org.quorate.model.Note;
 import org.quorate.model.Site;
+import org.quorate.model.edit.Edit;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
@@ -46,6 +48,15 @@ class SvgExporterTest {
 
         assertThat(svg(design)).contains(">cluster node · 1 vote").doesNotContain(">ring0 → sw-1<");
         assertThat(new SvgExporter().export(design, network).text()).contains(">ring0 → sw-1<");
+    }
+
+    @Test
+    void aSmallPictureHasTheTextOfANote() {
+        Design design = Edit.put("Add", new Note(Designs.id("memo"), "memo", "Buy a second switch now, and a second filer in March"))
+                .apply(Designs.cluster().hosts(2).design());
+        ExportOptions small = ExportOptions.DEFAULT.withLook(ExportOptions.Look.PRINT.withScale(0.4));
+
+        assertThat(new SvgExporter().export(design, small).text()).contains(">node1<", ">Buy a second", "March<");
     }
 
     @Test

@@ -81,6 +81,18 @@ class FencingDialogTest {
     }
 
     @Test
+    void theKeyOfEarlierReleasesStillContinuesASeries(TestWindow window) throws Exception {
+        window.open(imported());
+        window.run(Command.FENCE_ALL);
+        FencingUser user = new FencingUser(window);
+
+        window.write("10.0.9.1", 0).push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.D);
+
+        assertThat(user.grid().table().cell(new Position(2, 1)).text()).isEqualTo("10.0.9.3");
+        window.fire("#fencing-cancel");
+    }
+
+    @Test
     void levelsMoveByMouseAndTheFillHandleContinuesASeries(TestWindow window) throws Exception {
         window.open(Setups.fenced());
         Design before = window.design();

@@ -23,6 +23,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Foreign;
 import org.quorate.model.Intentions;
+import org.quorate.model.Note;
 import org.quorate.model.Score;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.TargetVersions;
@@ -36,10 +37,10 @@ class FormsTest {
     private static final Set<Class<?>> WHOLE = Set.of(ElementId.class, Foreign.class, Foreign.Fragment.class, AgentName.class, Score.class,
             Value.Absent.class, TargetVersions.class);
     /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile, the target in Info,
-    /// goals in their view.
+    /// goals in their view. A note is its text, so its name only identifies it in the file.
     private static final Map<Class<?>, Set<String>> ELSEWHERE =
             Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram", "goals"),
-                    Intentions.class, Set.of("survive", "failOver", "liveMigration", "siteFailOver"));
+                    Intentions.class, Set.of("survive", "failOver", "liveMigration", "siteFailOver"), Note.class, Set.of("name"));
 
     private final Set<Class<?>> records = new LinkedHashSet<>();
     private final List<Form<?>> forms = new Forms().all();

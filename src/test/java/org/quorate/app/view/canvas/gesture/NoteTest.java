@@ -16,6 +16,7 @@ import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
+import org.quorate.model.ElementId;
 import org.quorate.model.Note;
 import org.quorate.model.edit.Edit;
 
@@ -77,6 +78,18 @@ class NoteTest {
         bench.drop(from, Bench.with(Bench.moved(from, 600, 0), false, true, false));
 
         assertSame(Painted.of(bench.model).bounds(note.id()), old.moved(1000, 0));
+    }
+
+    @Test
+    void fitShowsANoteThatHasGrownBeyondTheLayout() {
+        bench.model.session().commit(Edit.put("Add", new Note(ElementId.of("list"), "list", "Buy\n".repeat(12))));
+        bench.model.resize(848, 800);
+
+        bench.model.fit();
+
+        Rect painted = Painted.of(bench.model).all().orElseThrow();
+        assertThat(painted.bottom()).isGreaterThan(bench.model.shown().bounds().bottom());
+        assertThat(bench.model.shows(painted)).isTrue();
     }
 
     @Test
