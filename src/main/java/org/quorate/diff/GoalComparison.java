@@ -116,7 +116,7 @@ final class GoalComparison {
 
     private static SummaryRow.Cell counted(CheckResult checked) {
         List<String> counts = Stream.of(Severity.ERROR, Severity.WARNING)
-                .map(severity -> severity.counted((int) checked.findings().stream().filter(each -> each.severity() == severity).count()))
+                .map(severity -> severity.counted(checked.findings().stream().filter(each -> each.severity() == severity).count()))
                 .toList();
         return SummaryRow.Cell.plain(String.join(", ", counts), "");
     }
