@@ -18,14 +18,14 @@ import org.quorate.layout.Placed;
 public record CardPorts(NetworkColours colours, CableStates states) {
 
     private static final double SIDE = 7;
-    /// The side of a port without a label, as a share of the usual one.
-    private static final double QUIET = 0.7;
+    /// The side of a port without a label.
+    private static final double QUIET_SIDE = 5;
 
     public void draw(Placed card, ZoomedArrangement seen, Pen pen) {
         List<Lead> leads = card.box().cabling().ports();
         double unit = pen.view().unit();
         boolean isLabelled = seen.arrangement().labelsPorts();
-        double side = (pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom())) * (isLabelled ? 1 : QUIET);
+        double side = (isLabelled ? SIDE : QUIET_SIDE) * (pen.view().isFull() ? 1 : Math.min(1, 10 * pen.view().zoom() / SIDE));
         for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
             Lead lead = leads.get(i);
             Token colour = states.of(lead).isOut() ? Token.FAILED_MARK

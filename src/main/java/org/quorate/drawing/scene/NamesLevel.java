@@ -198,7 +198,7 @@ final class NamesLevel {
         Rect room = near;
         if (!box.parent().equals(BoxId.ROOT)) {
             Rect place = arrangement.find(box.parent()).orElseThrow().bounds();
-            taken.add(new Rect(place.x(), place.y(), Sizes.TITLE, Sizes.HEADER));
+            taken.add(new Rect(place.x(), place.y(), Sizes.TITLE, TITLE_HEIGHT));
             room = place.grown(-2 * CLEARANCE);
         }
         double growth = box.kind() == Kind.SWITCH ? SWITCH_GROWTH : LABEL_GROWTH;
