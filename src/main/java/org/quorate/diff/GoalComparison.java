@@ -110,7 +110,7 @@ final class GoalComparison {
     private VariantSummary summarise(Verdicts old, Verdicts now) {
         GoalMatrix allBefore = checker.allGoals(designs.before(), old.facts(), old.checked());
         return new VariantSummary(new GoalRows(results, allBefore, after.get()).rows(), FailureRows.of(allBefore, after.get()),
-                new EquipmentRows(designs.before().topology(), designs.after().topology()).rows(),
+                new EquipmentRows(old.facts(), now.facts()).rows(),
                 new SummaryRow("Findings", "", counted(old.checked()), counted(now.checked())));
     }
 

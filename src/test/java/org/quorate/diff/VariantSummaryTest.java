@@ -40,7 +40,8 @@ class VariantSummaryTest {
                 "Storage: All services down | All services down");
         assertThat(summary.failures()).filteredOn(SummaryRow::isDecisive).extracting(row -> row.before().detail())
                 .containsExactly("if sw-1 fails; no quorum");
-        assertThat(values(summary.equipment())).containsExactly("Racks: 1 | 2", "Hosts: 3 | 5", "Switches: 1 | 2", "Ports: 14 | 22",
+        assertThat(values(summary.equipment())).containsExactly("Remote nodes: 0 | 2", "Racks: 1 | 2", "Hosts: 3 | 5", "Switches: 1 | 2",
+                "Ports: 14 | 22",
                 "Power connections: 10 | 12", "BMCs: 3 | 5", "Watchdogs: 3 | 5");
         assertThat(summary.equipment()).extracting(row -> row.now().detail()).contains("with remote1, remote2");
     }

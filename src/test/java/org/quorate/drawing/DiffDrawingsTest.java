@@ -184,8 +184,8 @@ class DiffDrawingsTest {
     void theCaptionCountsTheFenceDevicesBehindShieldsToo() throws Exception {
         DiffDrawings school = ofSchool();
 
-        assertThat(textsFromAfar(school.before())).contains("1 of 4 fence devices");
-        assertThat(textsFromAfar(school.after())).contains("3 of 6 fence devices");
+        assertThat(textsFromAfar(school.before())).contains("4 fence devices", "3 behind shields");
+        assertThat(textsFromAfar(school.after())).contains("6 fence devices", "3 behind shields");
     }
 
     private static List<String> textsFromAfar(Drawing drawing) {

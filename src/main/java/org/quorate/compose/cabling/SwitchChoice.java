@@ -170,7 +170,9 @@ final class SwitchChoice {
                 .filter(device -> device.carries(row.id()) || (isEthernet && isForData(device)))
                 .sorted(Comparator.comparing(device -> !isUplink(device))).limit(CORES).map(Switch::id)
                 .collect(Collectors.toCollection(ArrayList::new));
-        while (cores.size() < CORES) {
+        // A new rack gets as many uplinks as the racks that the design has.
+        int wanted = topology.all(Switch.class).mapToInt(device -> device.uplinks().size()).filter(count -> count > 0).max().orElse(CORES);
+        while (cores.size() < Math.min(wanted, CORES)) {
             cores.add(add("core-1", site.site(), row).id());
         }
         cores.forEach(core -> serve(core, site));

@@ -26,7 +26,7 @@ final class OrphanedVms {
         List<String> names = orphans.stream().map(VirtualMachine::name).toList();
         String what = names.size() == 1 ? names.getFirst() : "VMs";
         List<Question.Answer> answers = new ArrayList<>();
-        answers.add(new Question.Answer("Delete " + what, Edit.remove("", orphans.stream().map(VirtualMachine::id).toList())));
+        answers.add(new Question.Answer("Also delete " + what, Edit.remove("", orphans.stream().map(VirtualMachine::id).toList())));
         for (Host host : after.all(Host.class).toList()) {
             Edit moving = Edit.put("", orphans.stream().map(vm -> vm.withHost(Optional.of(host.id()))).toList());
             answers.add(new Question.Answer("Move " + what, host.name(), moving));

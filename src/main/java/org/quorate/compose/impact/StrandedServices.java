@@ -20,6 +20,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Machine;
 import org.quorate.model.Resource;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.VirtualMachine;
@@ -80,7 +81,10 @@ final class StrandedServices {
         }
         boolean isInsideVms = lost.stream().allMatch(node -> node.kind() == Node.Kind.GUEST
                 || transition.before().topology().find(node.machine(), VirtualMachine.class).isPresent());
-        answers.add(isInsideVms ? 0 : answers.size(), new Question.Answer("Delete " + what, deletion()));
+        boolean areMachinesKept = lost.stream().allMatch(node -> transition.after().topology().find(node.machine(), Machine.class)
+                .isPresent());
+        String delete = areMachinesKept ? "Delete " : "Also delete ";
+        answers.add(isInsideVms ? 0 : answers.size(), new Question.Answer(delete + what, deletion()));
         return new Question(Transition.listed(names, "is", "are") + " meant to run only on "
                 + Transition.listed(lost.stream().map(Node::name).toList()), answers);
     }

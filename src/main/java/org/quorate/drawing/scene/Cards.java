@@ -139,16 +139,17 @@ final class Cards {
             case NETWORK -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, 2, Pixels.ROW - 1);
             case SWITCH, SITE_LINK, FENCE_DEVICE -> new Heading(name, Heading.NAME, "", BESIDE_NAME, BESIDE_NAME, Pixels.ROW + 1);
             case TRAY -> new Heading("Not placed", Heading.NAME, counted(box), 0, Pixels.SLOT, Pixels.TITLE);
-            case FENCE_STRIP -> new Heading(fenceDevices(box), Heading.NAME, "", 0, Pixels.SLOT, Pixels.TITLE);
+            case FENCE_STRIP -> fenceDevices(box);
             case ROOT, NOTE -> new Heading("", Heading.NAME, "", BESIDE_NAME, BEFORE_NAME, Pixels.HOST_HEADER);
         };
     }
 
-    /// Returns `1 of 4 fence devices` if the others are behind shields, or elsewhere in the picture.
-    private String fenceDevices(Placed band) {
+    /// Counts all devices of the design, and remarks on those that the band lacks.
+    private Heading fenceDevices(Placed band) {
         long shown = band.box().count(Kind.FENCE_DEVICE);
         long all = Math.max(shown, directory.fenceDeviceCount());
-        return (shown < all ? shown + " of " : "") + Term.FENCE_DEVICE.counted(all);
+        String remark = shown < all ? (all - shown) + " behind shields" : "";
+        return new Heading(Term.FENCE_DEVICE.counted(all), Heading.NAME, remark, 0, Pixels.SLOT, Pixels.TITLE);
     }
 
     private static Heading row(String name, Font font, String remark) {

@@ -137,7 +137,7 @@ public final class Directory {
         return machine.id().element().flatMap(this::node).filter(node -> node.kind() != Node.Kind.GUEST);
     }
 
-    /// Returns the line below the name of a host: "cluster node · 1 vote", or in short "member · 1 vote".
+    /// Returns the line below the name of a host: "cluster node · 1 vote", or in short "cluster · 1 vote".
     String roleLine(Box machine, boolean isShort) {
         MachineRole role = role(machine);
         return fencedNode(machine).map(node -> (isShort ? shortTerm(role) : role.term()) + " · " + voteWords(votes(node)))
@@ -147,7 +147,7 @@ public final class Directory {
     /// Returns a role in one or two words, for a box that has no room for its term.
     public static String shortTerm(MachineRole role) {
         return switch (role) {
-            case MEMBER -> "member";
+            case MEMBER -> "cluster";
             case REMOTE -> "remote";
             case GUEST -> "guest";
             case OPAQUE -> "managed";

@@ -105,6 +105,26 @@ class CablingSetupTest {
     }
 
     @Test
+    void aNewRackGetsNoSecondCoreIfTheOthersHaveNone() throws Exception {
+        Design design = DesignText.parse("racks.yaml", """
+                quorate: 6
+                topology:
+                  racks: [{name: a}, {name: b}, {name: c}]
+                  networks: [{name: lan, purpose: service}]
+                  switches: [{name: sw-a, place: a}, {name: sw-b, place: b, uplinks: [sw-a]}]
+                  hosts:
+                    - {name: ash, place: a, ports: [{network: lan, through: sw-a}]}
+                    - {name: birch, place: b, ports: [{network: lan, through: sw-b}]}
+                    - {name: cedar, place: c, ports: [{network: lan}]}
+                """).design();
+
+        CablingResult result = cabled(design, row -> row.withWanted(row.network().name().equals("lan")));
+
+        assertThat(result.switches()).hasSize(1);
+        assertThat(result.uplinks()).isEqualTo(1);
+    }
+
+    @Test
     void cablesOnlyTheSelection() throws Exception {
         CablingResult result = cabled(eightHosts(), row -> row, "rack2", "node1");
 

@@ -100,7 +100,7 @@ class ImpactTest {
     void aServiceOfARemoteNodeMovesByDefault() throws Exception {
         Design design = read(school().replace("      node: guest1\n", "      node: remote1\n"));
 
-        assertThat(verbs(deleting(design, Machine.class, "remote1"))).containsExactly("Move timetable", "Delete timetable");
+        assertThat(verbs(deleting(design, Machine.class, "remote1"))).containsExactly("Move timetable", "Also delete timetable");
     }
 
     @Test
@@ -180,8 +180,8 @@ class ImpactTest {
         Design design = converting(guests, "guest1", MachineRole.REMOTE).edit().apply(guests);
         Impact impact = deleting(design, Machine.class, "node1");
 
-        assertThat(verbs(impact)).containsExactly("Delete guest1", "Move guest1");
-        assertThat(verbs(answered(impact, "Delete guest1", ""))).startsWith("Delete timetable");
+        assertThat(verbs(impact)).containsExactly("Also delete guest1", "Move guest1");
+        assertThat(verbs(answered(impact, "Also delete guest1", ""))).startsWith("Also delete timetable");
         assertThat(answered(impact, "Move guest1", "remote2").effects()).contains("guest1 moves to remote2");
     }
 

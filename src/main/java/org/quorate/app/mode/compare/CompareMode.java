@@ -326,6 +326,11 @@ public final class CompareMode implements Mode {
 
     /// @param fresh whether other designs are compared than before
     private void compare(boolean fresh) {
+        if (fresh) {
+            compared = Optional.empty();
+            table.clear();
+            tell();
+        }
         run(source(view.before()), source(view.now()), result -> {
             whole = Optional.of(result);
             showAndReason(result, fresh);

@@ -196,6 +196,7 @@ final class CompareView extends BorderPane {
     /// The designs are being read and compared.
     void begin() {
         pseudoClassStateChanged(STALE, true);
+        same.setVisible(false);
     }
 
     /// @param fresh whether other designs are compared than before

@@ -48,7 +48,7 @@ final class SummaryTable extends ScrollPane {
         rows.getChildren().add(line(new Region(), cell("Before", sides.before()), cell("Now", sides.now())));
         section("Goals", summary.get().goals(), "Neither design has a goal.");
         section("Single failures", summary.get().failures(), "Neither design has anything that can fail.");
-        section("Equipment that differs", summary.get().equipment(), "Both designs have the same equipment.");
+        section("Nodes and equipment that differ", summary.get().equipment(), "Both designs have the same nodes and equipment.");
         section("Other checks", List.of(summary.get().findings()), "");
     }
 

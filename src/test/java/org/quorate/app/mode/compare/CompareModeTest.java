@@ -67,6 +67,26 @@ class CompareModeTest {
     }
 
     @Test
+    void theVerdictOnOtherVersionsIsGoneWhileTwoAreCompared(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.fire("#tab-compare-summary");
+        ComboBox<Version> before = window.lookup("#compare-before").query();
+        ComboBox<Version> now = window.lookup("#compare-now").query();
+        Version saved = before.getValue();
+        Frames.after(() -> before.setValue(now.getValue()));
+        window.settle();
+        Node verdict = window.lookup("#compare-same").query();
+        assertThat(verdict.isVisible()).isTrue();
+
+        try (AutoCloseable _ = window.pauseBackground()) {
+            Frames.after(() -> before.setValue(saved));
+
+            assertThat(verdict.isVisible()).isFalse();
+            assertThat(window.labels(".compare-summary .label")).containsExactly("Comparing…");
+        }
+    }
+
+    @Test
     void cancellingAComparisonReturnsToTheCanvas(TestWindow window) throws Exception {
         window.open(shop());
         window.settle();
@@ -312,7 +332,7 @@ class CompareModeTest {
 
         window.run(Command.PRESENT);
 
-        assertThat(window.labels("#compare-slide .summary-heading")).contains("Goals", "Equipment that differs");
+        assertThat(window.labels("#compare-slide .summary-heading")).contains("Goals", "Nodes and equipment that differ");
         assertThat(window.labels("#compare-slide .compare-version")).satisfiesExactly(
                 before -> assertThat(before).startsWith("three-node.yaml, saved "), now -> assertThat(now).isEqualTo("three-node.yaml"));
         window.tap(KeyCode.ESCAPE);
