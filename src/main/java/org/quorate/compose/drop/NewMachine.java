@@ -16,7 +16,9 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.BondAddress;
 import org.quorate.compose.cabling.ConnectionPorts;
+import org.quorate.compose.cabling.PeerPorts;
 import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
@@ -110,15 +112,28 @@ public final class NewMachine {
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
         Primitive connection = connection(name, host.id());
         return Verdict.of(adding("Add remote node " + name, name + " becomes a remote node" + where(place) + ": no vote",
-                withConnectionPort(host, connection), connection));
+                withConnectionPort(withPeerPorts(host), connection), connection));
+    }
+
+    /// A remote node needs no Corosync link, so the last remote node shows which networks it needs.
+    private Host withPeerPorts(Host host) {
+        return lastHost(MachineRole.REMOTE).filter(peer -> !peer.ports().isEmpty())
+                .map(peer -> host.withPorts(PeerPorts.of(peer, host, draft.topology()))).orElse(host);
+    }
+
+    private Optional<Host> lastHost(MachineRole role) {
+        return draft.all(Host.class).filter(host -> draft.role(host) == role).reduce((_, last) -> last);
     }
 
     /// A host that has ports also needs one in the network of its connection address.
     private Host withConnectionPort(Host host, Primitive connection) {
         Optional<String> address = Remote.writtenAddressOf(connection);
         Optional<ElementId> network = address.flatMap(draft.facts().endpoints()::network);
-        if (network.isEmpty() || host.ports().isEmpty() || host.ports().stream().anyMatch(port -> port.network().equals(network.get()))) {
+        if (network.isEmpty() || host.ports().isEmpty()) {
             return host;
+        }
+        if (!Ports.on(host, network.get()).isEmpty()) {
+            return host.withPorts(BondAddress.set(host.ports(), network.get(), Optional.empty(), address.orElseThrow()));
         }
         Port port = new Port(network.get(), onlySwitch(network.get()), address);
         return host.withPorts(Stream.concat(host.ports().stream(), Stream.of(port)).toList());
@@ -204,7 +219,7 @@ public final class NewMachine {
 
     private Host newHost(String name, Optional<Element> place, MachineRole role, List<String> addresses) {
         ElementId id = fresh.id(Host.class, name);
-        Host like = draft.all(Host.class).filter(host -> draft.role(host) == role).reduce((_, last) -> last).orElseGet(() -> Host.named(id, name));
+        Host like = lastHost(role).orElseGet(() -> Host.named(id, name));
         return new Host(id, name, place.map(Element::id), supplies(place), ports(addresses), controller(like), like.watchdog(), like.cores(),
                 like.memory(), like.hypervisor());
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Locations;
 import org.quorate.analysis.MachineRole;
@@ -15,6 +16,8 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.BondAddress;
+import org.quorate.compose.cabling.PeerPorts;
 import org.quorate.compose.services.Location;
 import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.ClusterNode;
@@ -25,7 +28,10 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
+import org.quorate.model.Network;
 import org.quorate.model.NvSet;
+import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
@@ -90,7 +96,10 @@ public final class RoleChange {
             remove(before.resourceOf(machine).orElseThrow().id());
         }
         switch (wanted) {
-            case MEMBER -> addClusterNode();
+            case MEMBER -> {
+                addClusterNode();
+                addLinkPorts();
+            }
             case REMOTE -> addConnection();
             case GUEST -> addGuestNode();
             case OPAQUE -> addManagedVm();
@@ -161,17 +170,41 @@ public final class RoleChange {
         String name = node.get().name();
         NewMachine machines = new NewMachine(draft);
         List<String> addresses = new ArrayList<>(machines.addresses(machine));
-        address().filter(known -> !known.equals(name) && (addresses.isEmpty() || machines.portAddress(machine, 0).isEmpty())).ifPresent(
-                known -> {
-                    if (!addresses.isEmpty()) {
-                        addresses.removeFirst();
-                    }
-                    addresses.addFirst(known);
-                });
+        Optional<String> known = address().filter(each -> !each.equals(name));
+        if (known.isPresent() && addresses.isEmpty()) {
+            addresses.add(known.get());
+        } else if (known.isPresent() && machines.portAddress(machine, 0).isEmpty() && mayBeOnFirstLink(known.get())) {
+            addresses.set(0, known.get());
+        }
         ClusterNode member = machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
                 .withUtilization(before.facts().nodes().utilization(name));
         put(RemotePlatforms.carriedTo(member, before.topology().named(RemoteNodeEntry.class, name)));
         before.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(name)).forEach(entry -> remove(entry.id()));
+    }
+
+    private boolean mayBeOnFirstLink(String address) {
+        Optional<String> subnet = before.topology().find(before.facts().links().network(0), Network.class).flatMap(Network::subnet);
+        return subnet.flatMap(each -> Addresses.isIn(address, each)).orElse(true);
+    }
+
+    /// A host whose ports are drawn gets those that the last cluster node has in the network of each Corosync link.
+    private void addLinkPorts() {
+        Optional<Host> peer = before.all(Host.class).filter(host -> before.role(host) == MachineRole.MEMBER).reduce((_, last) -> last);
+        if (!(machine instanceof Host host) || host.ports().isEmpty() || peer.isEmpty()) {
+            return;
+        }
+        List<String> addresses = draft.nodeOn(host).flatMap(own -> draft.find(own.element(), ClusterNode.class))
+                .map(ClusterNode::addresses).orElse(List.of());
+        List<Port> ofPeer = PeerPorts.of(peer.get(), host, before.topology());
+        List<Port> ports = new ArrayList<>(host.ports());
+        for (int link = 0; link < addresses.size(); link++) {
+            Optional<ElementId> network = before.facts().links().network(link).filter(id -> Ports.on(host, id).isEmpty());
+            List<Port> added = ofPeer.stream().filter(port -> network.equals(Optional.of(port.network()))).toList();
+            String address = addresses.get(link);
+            ports.addAll(added.isEmpty() || address.isEmpty() ? added : BondAddress.set(added, network.orElseThrow(), Optional.empty(),
+                    address));
+        }
+        put(host.withPorts(ports));
     }
 
     private void addConnection() {

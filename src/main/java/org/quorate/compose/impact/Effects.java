@@ -69,17 +69,21 @@ final class Effects {
         }
     }
 
-    /// Omits what only the balance of a fresh start moves between cluster nodes.
+    /// What only the balance of a fresh start moves between unchanged cluster nodes is named without its destination.
     private void addPlaces() {
         Map<String, List<String>> moved = new LinkedHashMap<>();
         Map<String, List<String>> staying = new LinkedHashMap<>();
+        List<String> rebalanced = new ArrayList<>();
         List<String> stopped = new ArrayList<>();
         for (Resource service : transition.services().stream().filter(Transition::isSingle).toList()) {
             Optional<Node> old = Transition.place(before, transition.earlier(service).orElseThrow());
             Optional<Node> now = Transition.place(after, service);
             if (now.isPresent() && !old.flatMap(transition::successor).equals(now)) {
-                if (transition.displaces(service) || !now.get().isClusterNode()) {
+                boolean wasClusterNode = before.facts().nodes().find(now.get().name()).filter(Node::isClusterNode).isPresent();
+                if (transition.displaces(service) || !now.get().isClusterNode() || !wasClusterNode) {
                     moved.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
+                } else {
+                    rebalanced.add(transition.name(service));
                 }
             } else if (now.isPresent() && old.filter(transition::changes).isPresent()) {
                 staying.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
@@ -94,6 +98,7 @@ final class Effects {
         } else {
             moved.forEach((node, names) -> add(names, "moves to " + node, "move to " + node));
         }
+        add(rebalanced, "starts on another cluster node for balance", "start on other cluster nodes for balance");
         staying.forEach((node, names) -> add(names, "stays on " + node, "stay on " + node));
         add(stopped, "can no longer run", "can no longer run");
     }

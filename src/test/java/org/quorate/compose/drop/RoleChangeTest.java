@@ -1,9 +1,11 @@
 package org.quorate.compose.drop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.quorate.compose.drop.Room.facts;
 import static org.quorate.compose.drop.Room.id;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,22 +18,27 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.impact.Impact;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
+import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.References;
 
 class RoleChangeTest {
+
+    private static final Path WITH_SERVICE_NETWORK = Path.of("samples/three-node-remotes-guests.yaml");
 
     @Test
     void itKeepsItsNameAddressAttributesAndFenceDevice() throws Exception {
@@ -53,6 +60,33 @@ class RoleChangeTest {
         assertThat(NvSet.text(node.attributes(), "room")).contains("7");
         assertThat(back.topology().all(RemoteNodeEntry.class)).isEmpty();
         assertThat(facts(back).fencing().covering("node1")).hasSize(1);
+    }
+
+    @Test
+    void aRemoteNodeJoinsTheCorosyncLinksLikeTheOtherClusterNodes() throws Exception {
+        Design design = DesignFile.read(WITH_SERVICE_NETWORK).design();
+        Host before = Room.get(design, Host.class, "remote1");
+
+        Design after = changed(design, before.id(), MachineRole.MEMBER);
+
+        List<Port> ports = Room.get(after, Host.class, "remote1").ports();
+        List<Port> added = ports.subList(before.ports().size(), ports.size());
+        assertThat(added).extracting(Port::network, Port::through).containsExactlyElementsOf(Room.get(design, Host.class, "node3").ports()
+                .stream().limit(2).map(port -> tuple(port.network(), port.through())).toList());
+        assertThat(Room.get(after, ClusterNode.class, "remote1").addresses()).containsExactly("10.0.0.14", "10.0.1.14")
+                .isEqualTo(added.stream().map(port -> port.address().orElseThrow()).toList());
+    }
+
+    @Test
+    void aNewRemoteNodeIsCabledLikeTheLastOne() throws Exception {
+        Design design = DesignFile.read(WITH_SERVICE_NETWORK).design();
+
+        Design after = Room.best(design, Room.drop(design, PaletteItem.REMOTE_NODE, Optional.of(id("rack-c"))));
+
+        List<Port> ports = Room.get(after, Host.class, "remote3").ports();
+        assertThat(ports).extracting(Port::network, Port::through).containsExactlyElementsOf(
+                Room.get(design, Host.class, "remote2").ports().stream().map(port -> tuple(port.network(), port.through())).toList());
+        assertThat(ports.getFirst().address()).isPresent().isEqualTo(Room.get(after, Primitive.class, "remote3").parameter("server"));
     }
 
     @Test

@@ -175,6 +175,13 @@ class ImpactTest {
     }
 
     @Test
+    void aNewClusterNodeNamesTheVmsThatItTakes() {
+        Impact impact = converting(FixedDesigns.named("three-node-remotes-guests"), "remote1", MachineRole.MEMBER);
+
+        assertThat(impact.effects()).anyMatch(sentence -> sentence.matches("guest.* moves? to remote1"));
+    }
+
+    @Test
     void anUnmanagedVmIsDeletedWithItsHostOrMoved() throws Exception {
         Design guests = read(school());
         Design design = converting(guests, "guest1", MachineRole.REMOTE).edit().apply(guests);

@@ -19,6 +19,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Note;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;
 
@@ -39,7 +40,9 @@ record PresentedPicture(FittedPicture fitted, List<Rect> marked, List<ElementId>
         FittedPicture whole = view.fit(request.design(), facts, request.options(), request.area());
         Set<ElementId> selected = withMachines(request.selection(), facts);
         FittedPicture fitted = whole;
-        if (!selected.isEmpty() && request.area().frames() && targets(whole, selected).stream().noneMatch(Target::isNamed)) {
+        // A note is readable whenever names are, and says little without the objects around it.
+        boolean hasObject = selected.stream().anyMatch(id -> facts.topology().find(id, Note.class).isEmpty());
+        if (hasObject && request.area().frames() && targets(whole, selected).stream().noneMatch(Target::isNamed)) {
             fitted = view.fit(request.design(), facts, request.options().withSelect(List.copyOf(selected)), request.area());
         }
         Optional<Caption> explanation =

@@ -27,7 +27,10 @@ import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Note;
+import org.quorate.model.edit.Edit;
 
 @ExtendWith(WindowExtension.class)
 class PresentationTest {
@@ -190,6 +193,18 @@ class PresentationTest {
         settle();
         assertThat(texts()).as("another design ends the failure").extracting(Shape.Text::text).doesNotContain("kvm1");
         assertThat(caption()).doesNotContain("Step 3");
+    }
+
+    @Test
+    void aSelectedNoteDoesNotHideTheDiagram() throws Exception {
+        open(ROLES);
+        Note note = new Note(ElementId.of("memo"), "memo", "Ask first");
+        window.commit(Edit.put("Add note", note));
+        window.select(note.id());
+
+        presentOnAProjector();
+
+        assertThat(texts()).extracting(Shape.Text::text).contains("Ask first", "node1");
     }
 
     @Test
