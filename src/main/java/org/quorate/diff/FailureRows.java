@@ -25,7 +25,7 @@ import org.quorate.text.Ranges;
 final class FailureRows {
 
     private static final int NAMED = 2;
-    private static final Cell ABSENT = Cell.plain("Not in the design", "");
+    static final Cell ABSENT = Cell.plain("Not in the design", "");
 
     private FailureRows() {
     }

@@ -17,6 +17,7 @@ import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Count;
@@ -67,7 +68,7 @@ record GoalRows(ResultComparison results, GoalMatrix before, GoalMatrix after) {
         return rows.stream().sorted(Comparator.comparing(row -> !row.isDecisive())).toList();
     }
 
-    private static List<SummaryRow> ofUnchanged(List<List<Pair>> groups, String topic) {
+    private List<SummaryRow> ofUnchanged(List<List<Pair>> groups, String topic) {
         if (groups.size() <= MOST_UNCHANGED) {
             return groups.stream().map(group -> row(services(group), kinds(group), group)).toList();
         }
@@ -117,11 +118,15 @@ record GoalRows(ResultComparison results, GoalMatrix before, GoalMatrix after) {
         return FailureRows.some(pairs.stream().map(pair -> pair.any().service().name()).distinct().toList());
     }
 
-    private static SummaryRow row(String topic, String detail, List<Pair> pairs) {
-        return new SummaryRow(topic, detail, worst(pairs, Pair::old), worst(pairs, Pair::now));
+    private SummaryRow row(String topic, String detail, List<Pair> pairs) {
+        return new SummaryRow(topic, detail, worst(pairs, Pair::old, before), worst(pairs, Pair::now, after));
     }
 
-    private static Cell worst(List<Pair> pairs, Function<Pair, Optional<GoalCell>> side) {
+    private static Cell worst(List<Pair> pairs, Function<Pair, Optional<GoalCell>> side, GoalMatrix matrix) {
+        Set<String> services = matrix.services().stream().map(GoalService::name).collect(Collectors.toSet());
+        if (pairs.stream().noneMatch(pair -> side.apply(pair).isPresent() || services.contains(pair.any().service().name()))) {
+            return FailureRows.ABSENT;
+        }
         return pairs.stream().map(side).flatMap(Optional::stream).filter(cell -> cell.verdict().isPresent()).max(GoalCell.BY_RESULT)
                 .map(GoalRows::cell).orElse(NO_GOAL);
     }

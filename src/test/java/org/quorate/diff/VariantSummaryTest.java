@@ -11,7 +11,9 @@ import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignFile;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -52,6 +54,15 @@ class VariantSummaryTest {
 
         assertThat(values(summary(cheap, cheap.withGoals(List.of())).goals())).containsExactlyInAnyOrder("timetable: Not met | No goal",
                 "timetable: Met | No goal");
+    }
+
+    @Test
+    void aDeletedServiceIsNotInTheDesign() throws Exception {
+        Design cheap = school("cheap");
+        Design without = Edit.remove("Delete", List.of(cheap.topology().named(Primitive.class, "timetable").orElseThrow().id())).apply(
+                cheap);
+
+        assertThat(values(summary(cheap, without).goals())).contains("timetable: Met | Not in the design");
     }
 
     @Test
