@@ -164,9 +164,11 @@ final class Detours {
         double first = seen.children(box).stream().mapToDouble(child -> child.bounds().y()).min().orElse(all.bottom());
         Rect heading = new Rect(all.x(), all.y(), all.width(), Math.clamp(first - all.y(), 0, Sizes.HOST_HEADER * view.unit()));
         double foot = Sizes.foot(box.box()) * view.unit();
-        return box.kind() == Kind.HOST && !seen.detail().isOverview()
-                ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width() - box.box().cabling().width(), foot))
-                : Stream.of(heading);
+        Rect lastRow = new Rect(all.x(), all.bottom() - foot, all.width() - box.box().cabling().width(), foot);
+        // Below the detailed level, the contents of a host can take the place of its foot.
+        boolean hasFoot = box.kind() == Kind.HOST && !seen.detail().isOverview()
+                && seen.children(box).stream().noneMatch(child -> child.bounds().overlaps(lastRow));
+        return hasFoot ? Stream.of(heading, lastRow) : Stream.of(heading);
     }
 
     private static boolean isWall(Placed box, Set<BoxId> around) {
