@@ -123,7 +123,9 @@ class ConnectionAddressesTest {
         Verdict verdict = PaletteDrop.of(new Draft(design, Facts.of(design.topology())), PaletteItem.REMOTE_NODE, Optional.empty());
         Design after = verdict.choices().getFirst().edit().apply(design);
 
-        assertThat(machine(after, "relay3").ports()).contains(port("clients", "10.0.2.17"));
+        assertThat(machine(after, "relay3").ports()).containsExactly(
+                new Port(ElementId.of("clients"), Optional.of(ElementId.of("sw-1")), Optional.of("10.0.2.17")),
+                new Port(ElementId.of("clients"), Optional.of(ElementId.of("sw-2")), Optional.empty()));
         assertThat(findings(after)).isEmpty();
     }
 
