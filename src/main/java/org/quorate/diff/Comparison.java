@@ -66,6 +66,7 @@ public final class Comparison {
     private final Optional<Judged> judged;
     /// A script needs no failures, so they are simulated on demand.
     private final Lazy<Impact> impact = new Lazy<>(this::simulate);
+    private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
 
     /// Both designs as the rules and the scheduler see them.
     private record Judged(Alignment aligned, Verdicts old, Verdicts now, GoalComparison goals, List<ResourceMove> moves,
@@ -133,6 +134,10 @@ public final class Comparison {
 
     /// Returns the [#changes] as the script makes them: without the kept settings, and without objects that differ in nothing else.
     public List<ObjectChange> appliedChanges() {
+        return applied.get();
+    }
+
+    private List<ObjectChange> withoutKeptSettings() {
         if (kept.isEmpty()) {
             return changes;
         }

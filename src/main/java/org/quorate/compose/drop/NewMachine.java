@@ -121,7 +121,7 @@ public final class NewMachine {
                 .map(peer -> host.withPorts(PeerPorts.of(peer, host, draft.topology()))).orElse(host);
     }
 
-    private Optional<Host> lastHost(MachineRole role) {
+    Optional<Host> lastHost(MachineRole role) {
         return draft.all(Host.class).filter(host -> draft.role(host) == role).reduce((_, last) -> last);
     }
 

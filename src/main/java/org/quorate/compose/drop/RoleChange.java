@@ -189,7 +189,7 @@ public final class RoleChange {
 
     /// A host whose ports are drawn gets those that the last cluster node has in the network of each Corosync link.
     private void addLinkPorts() {
-        Optional<Host> peer = before.all(Host.class).filter(host -> before.role(host) == MachineRole.MEMBER).reduce((_, last) -> last);
+        Optional<Host> peer = new NewMachine(before).lastHost(MachineRole.MEMBER);
         if (!(machine instanceof Host host) || host.ports().isEmpty() || peer.isEmpty()) {
             return;
         }

@@ -430,7 +430,6 @@ public final class CompareMode implements Mode {
         if (!on) {
             actions.find(Command.WHAT_IF_MODE).filter(whatIf -> whatIf.onProperty().get()).ifPresent(whatIf -> whatIf.run());
             on = true;
-            table.clear();
             view.foldScript();
             openPanel = frame.lend(view, panels(), WIDTH);
             if (offer.isPresent() || isProposal) {
