@@ -47,6 +47,18 @@ public record Partitioning(List<Partition> partitions, Set<String> left, boolean
         return of(List.of(partitions));
     }
 
+    /// The same while some nodes are down.
+    Partitioning without(Set<String> down) {
+        return down.isEmpty() ? this : new Partitioning(partitions.stream()
+                .map(each -> new Partition(rest(each.nodes(), down), rest(each.toQnetd(), down))).toList(), left, windowOver);
+    }
+
+    private static Set<String> rest(Set<String> all, Set<String> down) {
+        Set<String> rest = new LinkedHashSet<>(all);
+        rest.removeAll(down);
+        return rest;
+    }
+
     /// The same while no node reaches qnetd.
     Partitioning withoutQnetd() {
         return new Partitioning(partitions.stream().map(each -> Partition.of(each.nodes(), false)).toList(), left, windowOver);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -15,7 +16,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
 
-/// What becomes of quorum when something fails at once in a cluster that runs with all of its nodes.
+/// What becomes of quorum when something fails at once in a cluster that runs with all of its nodes, or [#without] some.
 public final class QuorumOutlook {
 
     /// cluster nodes; the states of more would fill the memory
@@ -23,16 +24,28 @@ public final class QuorumOutlook {
 
     private final Facts facts;
     private final VoteState running;
+    private final Set<String> down;
     /// by who is left together, as far as somebody has asked; several rules and the window ask the same
     private final Map<Partitioning, VoteState> known = new ConcurrentHashMap<>();
 
-    private QuorumOutlook(Facts facts, VoteState running) {
+    private QuorumOutlook(Facts facts, VoteState running, Set<String> down) {
         this.facts = facts;
         this.running = running;
+        this.down = down;
     }
 
     public static QuorumOutlook of(Facts facts) {
-        return facts.keep(QuorumOutlook.class, "", () -> new QuorumOutlook(facts, VoteState.running(VoteRules.of(facts))));
+        return facts.keep(QuorumOutlook.class, "", () -> new QuorumOutlook(facts, VoteState.running(VoteRules.of(facts)), Set.of()));
+    }
+
+    /// The same for a cluster in which some nodes are already down.
+    QuorumOutlook without(Set<String> nodes) {
+        return nodes.isEmpty() ? this : new QuorumOutlook(facts, running.without(nodes), Set.copyOf(nodes));
+    }
+
+    /// The cluster nodes that are up.
+    List<Voter> voters() {
+        return running.rules().voters().stream().filter(voter -> !down.contains(voter.name())).toList();
     }
 
     /// While nothing has failed.
@@ -64,13 +77,13 @@ public final class QuorumOutlook {
     public OptionalInt toleratedWithoutDevice() {
         VoteState without = afterLossOfDevice();
         Predicate<List<String>> keepsQuorum = lost -> without.next(NodeLosses.of(facts).after(lost).withoutQnetd()).isQuorate();
-        return IntStream.range(0, running.rules().voters().size()).takeWhile(count -> candidates(count).stream().allMatch(keepsQuorum))
+        return IntStream.range(0, voters().size()).takeWhile(count -> candidates(count).stream().allMatch(keepsQuorum))
                 .max();
     }
 
     /// Returns the sets of cluster nodes of which one hurts most.
     List<List<String>> candidates(int count) {
-        List<String> all = heaviest(running.rules().voters().size(), facts.votes().tieNode(), false);
+        List<String> all = heaviest(voters().size(), facts.votes().tieNode(), false);
         List<String> byOwnVotes = Stream.concat(worst(count).stream(), all.stream()).distinct().toList();
         return NodeLosses.of(facts).orders(byOwnVotes).stream().map(order -> order.stream().limit(count).toList()).distinct().toList();
     }
@@ -84,7 +97,7 @@ public final class QuorumOutlook {
 
     /// @param tieNodeFirst before heavier ones, rather than before those that are as heavy
     private List<String> heaviest(int count, Optional<String> tieNode, boolean tieNodeFirst) {
-        return running.rules().voters().stream().sorted(Comparator.comparing((Voter voter) -> tieNodeFirst && isTieNode(voter, tieNode) ? 0 : 1)
+        return voters().stream().sorted(Comparator.comparing((Voter voter) -> tieNodeFirst && isTieNode(voter, tieNode) ? 0 : 1)
                         .thenComparing(voter -> -voter.votes()).thenComparing(voter -> isTieNode(voter, tieNode) ? 0 : 1))
                 .map(Voter::name).limit(count).toList();
     }
@@ -93,11 +106,12 @@ public final class QuorumOutlook {
         return tieNode.filter(voter.name()::equals).isPresent();
     }
 
-    private VoteState next(Partitioning partitioning) {
+    private VoteState next(Partitioning event) {
+        Partitioning partitioning = event.without(down);
         return running.rules().voters().size() > KEPT ? running.next(partitioning) : known.computeIfAbsent(partitioning, running::next);
     }
 
     private Stream<String> names() {
-        return running.rules().voters().stream().map(Voter::name);
+        return voters().stream().map(Voter::name);
     }
 }

@@ -48,8 +48,12 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         byLoss = List.copyOf(byLoss);
     }
 
+    /// With all nodes up. [QuorumState#table] is for the chosen state.
     public static QuorumTable of(Facts facts) {
-        QuorumOutlook outlook = QuorumOutlook.of(facts);
+        return of(facts, QuorumOutlook.of(facts));
+    }
+
+    static QuorumTable of(Facts facts, QuorumOutlook outlook) {
         return new QuorumTable(byCount(outlook).toList(), byLoss(facts, outlook), lastIsReset(facts));
     }
 
@@ -58,7 +62,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     }
 
     private static Stream<Row> byCount(QuorumOutlook outlook) {
-        return IntStream.rangeClosed(0, outlook.running().rules().voters().size()).mapToObj(count -> worst(outlook, count));
+        return IntStream.rangeClosed(0, outlook.voters().size()).mapToObj(count -> worst(outlook, count));
     }
 
     /// Names the nodes if quorum is lost only because other votes fail with them.
@@ -81,7 +85,11 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     /// [#tolerated()] without the rest of the table.
     public static OptionalInt toleratedWithSbd(Facts facts) {
-        return tolerated(byCount(QuorumOutlook.of(facts)), lastIsReset(facts));
+        return toleratedWithSbd(facts, QuorumOutlook.of(facts));
+    }
+
+    static OptionalInt toleratedWithSbd(Facts facts, QuorumOutlook outlook) {
+        return tolerated(byCount(outlook), lastIsReset(facts));
     }
 
     private static OptionalInt tolerated(Stream<Row> byCount, boolean lastIsReset) {
@@ -97,7 +105,14 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     /// The same in words: `one cluster node may fail`
     public String allowance() {
-        OptionalInt nodes = tolerated();
+        return allowance(tolerated(), lastIsReset);
+    }
+
+    static String allowance(Facts facts, OptionalInt nodes) {
+        return allowance(nodes, lastIsReset(facts));
+    }
+
+    private static String allowance(OptionalInt nodes, boolean lastIsReset) {
         if (nodes.isEmpty()) {
             return "the cluster has no quorum even with all nodes online";
         }

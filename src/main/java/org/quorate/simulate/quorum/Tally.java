@@ -1,6 +1,8 @@
 package org.quorate.simulate.quorum;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.simulate.quorum.VoteRules.Voter;
@@ -26,6 +28,11 @@ public record Tally(PartitionVotes votes, List<Voter> here, List<Voter> apart, L
         List<PartitionVotes> partitions = state.partitions();
         Set<String> up = partitions.stream().flatMap(partition -> partition.nodes().stream()).collect(Collectors.toSet());
         return partitions.stream().map(partition -> of(state.rules(), partition, up)).toList();
+    }
+
+    /// That of the quorate partition, or else of the one with most votes; empty if no node is up.
+    public static Optional<Tally> best(VoteState state) {
+        return of(state).stream().max(Comparator.comparing((Tally each) -> each.votes.quorate()).thenComparing(each -> each.votes.votes()));
     }
 
     private static Tally of(VoteRules rules, PartitionVotes partition, Set<String> up) {

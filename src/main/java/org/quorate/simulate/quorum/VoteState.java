@@ -3,7 +3,6 @@ package org.quorate.simulate.quorum;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,13 +74,7 @@ public final class VoteState {
         if (partitions.stream().allMatch(partition -> Collections.disjoint(partition.nodes(), off))) {
             return this;
         }
-        return next(Partitioning.of(partitions.stream().map(partition -> new Partition(rest(partition.nodes(), off), rest(partition.toQnetd(), off))).toList()));
-    }
-
-    private static Set<String> rest(Set<String> all, Set<String> off) {
-        Set<String> rest = new LinkedHashSet<>(all);
-        rest.removeAll(off);
-        return rest;
+        return next(Partitioning.of(partitions).without(off));
     }
 
     /// What follows when the nodes find themselves in these partitions. Partitions with the members that they had are not touched.

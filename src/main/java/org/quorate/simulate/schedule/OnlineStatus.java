@@ -37,7 +37,7 @@ final class OnlineStatus {
     }
 
     /// later versions write the time since when it is so
-    private static boolean isUp(@Nullable String text) {
+    static boolean isUp(@Nullable String text) {
         return text != null && (CibBoolean.isTrue(text) || text.matches("[1-9]\\d+"));
     }
 

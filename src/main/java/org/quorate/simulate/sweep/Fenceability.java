@@ -88,10 +88,18 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
             addNames(sentences, "If the " + each.noun() + " fails too, %s cannot be fenced.",
                     names(node -> node.exceptions().contains(each)));
         }
-        addNames(sentences, "The design lacks data to confirm that %s can be fenced.", names(node -> node.kind() == Kind.UNKNOWN));
-        addNames(sentences, "The design does not specify the %s of the fence device.", NodeFenceability.unknown(nodes));
+        addNames(sentences, "The design lacks data to confirm that %s can be fenced.", names(Fenceability::isUnconfirmed));
+        missingFact().ifPresent(sentences::add);
         guests().ifPresent(sentences::add);
         return sentences;
+    }
+
+    /// States once for all nodes which hardware data is missing, and the condition that follows from it.
+    public Optional<String> missingFact() {
+        List<String> lacking = NodeFenceability.unknown(nodes);
+        return lacking.isEmpty() ? Optional.empty()
+                : Optional.of(("The design does not specify the %s of the fence devices. "
+                        + "Fencing works only if a device is still available when its node fails.").formatted(Names.listed(lacking)));
     }
 
     /// Returns the sentence on guest nodes, if there are any.

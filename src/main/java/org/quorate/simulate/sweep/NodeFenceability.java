@@ -17,8 +17,6 @@ import org.quorate.text.Count;
 /// @param exceptions the cases in which a node that can be fenced is not
 public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
 
-    private static final List<Cause> UNCONFIRMED = List.of(Cause.DEVICES_UNKNOWN, Cause.TARGETS_UNKNOWN, Cause.WATCHDOG_UNKNOWN);
-
     /// @param configured the node's row, before or after [NodeFencing] has simulated it
     public static NodeFenceability of(Facts facts, ByDevice configured) {
         Facts fresh = facts.withoutStatus();
@@ -37,13 +35,27 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
     /// A broken level is a condition. So is a rack or site, because one failure is enough there; the other exceptions need two.
     public Kind kind() {
         Kind kind = row.verdict().kind();
-        return kind == Kind.WORKS && (row.isDegraded() || exceptions.stream().anyMatch(FencingCase::isPlace)) ? Kind.CONDITIONAL : kind;
+        return kind == Kind.WORKS && isLimited() ? Kind.CONDITIONAL : kind;
     }
 
     /// Whether a device or watchdog is known to be there for the node. Its power and its cables can still be unknown.
     public boolean canBeFenced() {
-        Verdict verdict = row.verdict();
-        return verdict.isPossible() && UNCONFIRMED.stream().noneMatch(verdict::has);
+        return Assurance.of(row.verdict()).isConfirmed();
+    }
+
+    /// Selects the node's mark. It is [#kind], but missing hardware data hides neither the device nor a known limit.
+    public Assurance assurance() {
+        Assurance own = Assurance.of(row.verdict());
+        return own.isConfirmed() && isLimited() ? Assurance.CONDITIONAL : own;
+    }
+
+    private boolean isLimited() {
+        return row.isDegraded() || exceptions.stream().anyMatch(FencingCase::isPlace);
+    }
+
+    /// Returns the words for a list of nodes, which states [Fenceability#missingFact] once: `has a fence device`.
+    public String brief() {
+        return assurance() == Assurance.HAS_DEVICE ? "has a fence device" : text();
     }
 
     /// `can be fenced, unless the BMC fails too`

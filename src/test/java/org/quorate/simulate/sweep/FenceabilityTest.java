@@ -35,6 +35,17 @@ class FenceabilityTest {
     }
 
     @Test
+    void missingHardwareDataDoesNotHideTheDevice() {
+        Fenceability answer = of(Designs.cluster().hosts(3).fenceEach());
+
+        assertThat(answer.nodes()).extracting(NodeFenceability::assurance).containsOnly(Assurance.HAS_DEVICE);
+        assertThat(answer.nodes()).extracting(NodeFenceability::brief).containsOnly("has a fence device");
+        assertThat(answer.missingFact().orElseThrow()).contains("power source", "Fencing works only if");
+        assertThat(of(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp")).nodes()).extracting(NodeFenceability::assurance)
+                .containsOnly(Assurance.UNKNOWN);
+    }
+
+    @Test
     void aNodeWithoutADeviceIsNamedAndDecides() {
         Fenceability answer = of(Designs.cluster().nodes(3).fenceEach().remote("r1"));
 
