@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
@@ -15,6 +16,7 @@ import org.quorate.finding.Trait;
 import org.quorate.model.Settings;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.FindingEntry;
 import org.quorate.text.Markdown;
 import org.quorate.text.Sentence;
 
@@ -34,7 +36,9 @@ final class FindingsText {
     }
 
     void print() {
-        fold(design.causes(), Cause::finding).forEach(this::printCauses);
+        List<FindingEntry> entries = out.isVerbose() ? design.causes().stream().map(FindingEntry::of).toList()
+                : FindingEntry.of(design.causes(), Facts.of(design.design().topology()));
+        entries.forEach(this::printEntry);
         for (ToolVerdict verdict : design.verdicts()) {
             out.paragraph();
             heading(design.name(), verdict.severity(), verdict.tool(), verdict.message());
@@ -49,19 +53,19 @@ final class FindingsText {
                 : SimilarFindings.group(items, finding, design.design().topology().elements());
     }
 
-    /// Prints the first of some similar causes in full.
-    private void printCauses(List<Cause> causes) {
-        Cause cause = causes.getFirst();
-        if (!out.isVerbose() && causes.stream().flatMap(Cause::findings).allMatch(FindingsText::isGeneralAdvice)) {
+    /// Prints the first cause of an entry in full.
+    private void printEntry(FindingEntry entry) {
+        Cause cause = entry.causes().getFirst();
+        if (!out.isVerbose() && entry.findings().stream().allMatch(FindingsText::isGeneralAdvice)) {
             out.paragraph();
-            causes.stream().flatMap(Cause::findings).forEach(advice -> print(advice, false));
+            entry.findings().forEach(advice -> print(advice, false));
             return;
         }
         // a typing error is the mistake, however mild its own finding is
         Finding worst = cause.finding().meant().isPresent() ? cause.finding()
                 : cause.findings().filter(each -> each.counterexample().isEmpty()).min(Comparator.comparing(Finding::severity))
                         .orElse(cause.finding());
-        List<List<Finding>> related = new ArrayList<>(fold(causes.stream().flatMap(Cause::findings).toList(), Function.identity()));
+        List<List<Finding>> related = new ArrayList<>(fold(entry.findings(), Function.identity()));
         List<Finding> corrected = related.removeFirst();
         out.paragraph();
         if (!worst.equals(cause.finding())) {
@@ -72,6 +76,7 @@ final class FindingsText {
             out.field(INDENT, "Caused by the next finding:");
         }
         print(cause.finding(), true);
+        entry.commonCause().ifPresent(common -> out.field(INDENT, common + "."));
         printFix(cause.finding());
         printReplay(cause.finding());
         printOthers(corrected);

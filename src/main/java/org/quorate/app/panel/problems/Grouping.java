@@ -10,6 +10,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Elements;
 import org.quorate.rules.Cause;
+import org.quorate.rules.FindingEntry;
 import org.quorate.rules.RulePage;
 import org.quorate.text.Count;
 
@@ -20,7 +21,7 @@ enum Grouping {
         @Override
         List<Part> parts(Judged judged) {
             Elements elements = judged.design().topology().elements();
-            return SimilarFindings.group(judged.causes(), Cause::finding, elements).stream().map(same -> part(same, elements)).toList();
+            return judged.entries().stream().map(entry -> new Part(title(entry, elements), entry.findings(), entry.hasOneFix())).toList();
         }
     },
     OBJECT("By object", true) {
@@ -71,13 +72,12 @@ enum Grouping {
         return parts;
     }
 
-    private static Part part(List<Cause> similar, Elements elements) {
-        List<Finding> findings = similar.stream().flatMap(Cause::findings).toList();
-        if (similar.size() == 1) {
-            return new Part(story(similar.getFirst()), findings, true);
+    private static String title(FindingEntry entry, Elements elements) {
+        if (entry.hasOneFix()) {
+            return story(entry.causes().getFirst());
         }
-        String others = SimilarFindings.of(findings, elements).getFirst().others(elements).orElseThrow();
-        return new Part(Judged.sentence(findings.getFirst()) + ". " + others, findings, false);
+        return entry.commonCause().orElseGet(() -> Judged.sentence(entry.finding()) + ". "
+                + new SimilarFindings(entry.causes().stream().map(Cause::finding).toList()).others(elements).orElseThrow());
     }
 
     /// `fence-shop4 names shop04, which is no node. The fix also resolves 2 other findings`. Those stand below it: a message may be
