@@ -39,7 +39,7 @@ public final class QuorumOutlook {
     }
 
     /// The same for a cluster in which some nodes are already down.
-    QuorumOutlook without(Set<String> nodes) {
+    public QuorumOutlook without(Set<String> nodes) {
         return nodes.isEmpty() ? this : new QuorumOutlook(facts, running.without(nodes), Set.copyOf(nodes));
     }
 

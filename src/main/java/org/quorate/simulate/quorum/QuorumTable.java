@@ -48,12 +48,12 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         byLoss = List.copyOf(byLoss);
     }
 
-    /// With all nodes up. [QuorumState#table] is for the chosen state.
+    /// With all nodes up. `QuorumState` has the table of the chosen state.
     public static QuorumTable of(Facts facts) {
         return of(facts, QuorumOutlook.of(facts));
     }
 
-    static QuorumTable of(Facts facts, QuorumOutlook outlook) {
+    public static QuorumTable of(Facts facts, QuorumOutlook outlook) {
         return new QuorumTable(byCount(outlook).toList(), byLoss(facts, outlook), lastIsReset(facts));
     }
 
@@ -88,7 +88,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         return toleratedWithSbd(facts, QuorumOutlook.of(facts));
     }
 
-    static OptionalInt toleratedWithSbd(Facts facts, QuorumOutlook outlook) {
+    public static OptionalInt toleratedWithSbd(Facts facts, QuorumOutlook outlook) {
         return tolerated(byCount(outlook), lastIsReset(facts));
     }
 
@@ -108,7 +108,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         return allowance(tolerated(), lastIsReset);
     }
 
-    static String allowance(Facts facts, OptionalInt nodes) {
+    public static String allowance(Facts facts, OptionalInt nodes) {
         return allowance(nodes, lastIsReset(facts));
     }
 

@@ -31,6 +31,12 @@ public enum Assurance {
         return verdict.kind() == Kind.WORKS ? WORKS : HAS_DEVICE;
     }
 
+    /// Returns the words of a verdict without its missing hardware data, which a table states once.
+    public static String limit(Verdict verdict) {
+        return new Verdict(verdict.reasons().stream()
+                .filter(reason -> reason.cause().kind() != Kind.UNKNOWN || UNCONFIRMED.contains(reason.cause())).toList()).text();
+    }
+
     /// Whether a device or watchdog is known to be there.
     public boolean isConfirmed() {
         return compareTo(UNKNOWN) < 0;

@@ -55,7 +55,11 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
 
     /// Returns the words for a list of nodes, which states [Fenceability#missingFact] once: `has a fence device`.
     public String brief() {
-        return assurance() == Assurance.HAS_DEVICE ? "has a fence device" : text();
+        return switch (assurance()) {
+            case HAS_DEVICE -> "has a fence device";
+            case UNKNOWN -> Assurance.limit(row.verdict());
+            case WORKS, CONDITIONAL, IMPOSSIBLE -> text();
+        };
     }
 
     /// `can be fenced, unless the BMC fails too`

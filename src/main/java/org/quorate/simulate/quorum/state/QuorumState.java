@@ -1,4 +1,4 @@
-package org.quorate.simulate.quorum;
+package org.quorate.simulate.quorum.state;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -10,6 +10,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.quorum.QuorumOutlook;
+import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.Reason;
+import org.quorate.simulate.quorum.Tally;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.ReportedMembership;
 import org.quorate.text.Count;
@@ -132,17 +136,27 @@ public final class QuorumState {
 
     /// `2 of 3 votes, none spare`
     public String count() {
+        return kind() == Kind.NO_NODES ? margin() : votes() + ", " + margin();
+    }
+
+    /// `none spare`, `2 required`
+    public String margin() {
         return switch (kind()) {
             case NO_NODES -> "no cluster nodes";
-            case SPARE, NO_SPARE -> votes() + ", " + margin();
-            case REPORTED -> votes() + ", quorate according to the status";
-            case LOST -> votes() + ", " + (isDisputed() ? "no quorum according to the status" : required() + " required");
+            case SPARE, NO_SPARE -> spare() == 0 ? "none spare" : kind() == Kind.SPARE ? spare() + " spare" : "but no node may fail";
+            case REPORTED -> "quorate according to the status";
+            case LOST -> isDisputed() ? "no quorum according to the status" : shortfall();
         };
+    }
+
+    /// Returns the suffix of a short result: ` (assumed)`, or nothing.
+    public String assumedMark() {
+        return isAssumed() && kind() != Kind.NO_NODES ? " (assumed)" : "";
     }
 
     /// `2 of 3 votes, none spare (assumed)`
     public String brief() {
-        return count() + (isAssumed() && kind() != Kind.NO_NODES ? " (assumed)" : "");
+        return count() + assumedMark();
     }
 
     /// `Quorate: 2 of 3 votes, none spare, assuming default settings.`
@@ -203,10 +217,8 @@ public final class QuorumState {
         return tally.filter(each -> each.votes().quorate()).isPresent();
     }
 
-    private String margin() {
-        if (spare() == 0) {
-            return "none spare";
-        }
-        return kind() == Kind.SPARE ? spare() + " spare" : "but no node may fail";
+    /// wait_for_all and a refused start deny quorum despite enough votes.
+    private String shortfall() {
+        return present() < required() ? required() + " required" : "not quorate";
     }
 }

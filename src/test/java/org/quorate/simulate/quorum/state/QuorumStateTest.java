@@ -1,4 +1,4 @@
-package org.quorate.simulate.quorum;
+package org.quorate.simulate.quorum.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.simulate.Status;
-import org.quorate.simulate.quorum.QuorumState.Kind;
+import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.state.QuorumState.Kind;
 
 class QuorumStateTest {
 
