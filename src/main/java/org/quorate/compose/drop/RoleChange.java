@@ -21,6 +21,7 @@ import org.quorate.compose.cabling.PeerPorts;
 import org.quorate.compose.services.Location;
 import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -50,6 +51,7 @@ public final class RoleChange {
     private final Machine machine;
     private final MachineRole role;
     private final Optional<Node> node;
+    private final List<Assumed> assumed = new ArrayList<>();
     private Draft draft;
 
     private RoleChange(Draft before, Machine machine) {
@@ -99,6 +101,7 @@ public final class RoleChange {
             case MEMBER -> {
                 addClusterNode();
                 addLinkPorts();
+                addHypervisor();
             }
             case REMOTE -> addConnection();
             case GUEST -> addGuestNode();
@@ -111,11 +114,11 @@ public final class RoleChange {
             remove(node.get().element());
         }
         node.flatMap(old -> draft.facts().nodes().find(old.name())).ifPresent(this::removeUselessPreferences);
-        List<Assumed> intervals = followClusterSize();
+        assumed.addAll(followClusterSize());
         Design result = draft.design();
         String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(machine.name())
                 : "Convert %s to %s".formatted(machine.name(), wanted.term());
-        return new Offer(effect(wanted), Edit.of(label, _ -> result).assuming(intervals), List.of(machine.id()));
+        return new Offer(effect(wanted), Edit.of(label, _ -> result).assuming(List.copyOf(assumed)), List.of(machine.id()));
     }
 
     /// A VM that the cluster no longer starts needs a host of its own.
@@ -173,8 +176,14 @@ public final class RoleChange {
         Optional<String> known = address().filter(each -> !each.equals(name));
         if (known.isPresent() && addresses.isEmpty()) {
             addresses.add(known.get());
-        } else if (known.isPresent() && machines.portAddress(machine, 0).isEmpty() && mayBeOnFirstLink(known.get())) {
-            addresses.set(0, known.get());
+        } else if (known.isPresent() && machines.portAddress(machine, 0).isEmpty()) {
+            Optional<Boolean> isOnLink = isOnFirstLink(known.get());
+            if (isOnLink.orElse(true)) {
+                addresses.set(0, known.get());
+            }
+            if (isOnLink.isEmpty()) {
+                assumed.add(new Assumed("address on link 0", known.get() + " for " + name));
+            }
         }
         ClusterNode member = machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
                 .withUtilization(before.facts().nodes().utilization(name));
@@ -182,9 +191,20 @@ public final class RoleChange {
         before.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(name)).forEach(entry -> remove(entry.id()));
     }
 
-    private boolean mayBeOnFirstLink(String address) {
+    /// Empty if the subnet of the link is unknown.
+    private Optional<Boolean> isOnFirstLink(String address) {
         Optional<String> subnet = before.topology().find(before.facts().links().network(0), Network.class).flatMap(Network::subnet);
-        return subnet.flatMap(each -> Addresses.isIn(address, each)).orElse(true);
+        return subnet.flatMap(each -> Addresses.isIn(address, each));
+    }
+
+    /// A new cluster node can receive the VMs of the others, so it needs their hypervisor.
+    private void addHypervisor() {
+        Optional<String> ofPeer = new NewMachine(before).lastHost(MachineRole.MEMBER).flatMap(Host::hypervisor);
+        Optional<Host> host = draft.find(machine.id(), Host.class).filter(each -> each.hypervisor().isEmpty());
+        if (ofPeer.isPresent() && host.isPresent()) {
+            put(Components.with(host.get(), "hypervisor", ofPeer));
+            assumed.add(new Assumed("hypervisor", ofPeer.get() + " on " + machine.name()));
+        }
     }
 
     /// A host whose ports are drawn gets those that the last cluster node has in the network of each Corosync link.

@@ -39,6 +39,7 @@ final class MachineWriter {
     private final Source source;
     private final Inventory before;
     private final RowNames names;
+    private final RowRoles conversions;
     private final Inventory inventory;
     private final NetworkWriter network;
     private final PlaceWriter places;
@@ -55,10 +56,18 @@ final class MachineWriter {
         this.source = source;
         before = new Inventory(design, facts);
         names = new RowNames(before, design, kind, rows);
-        inventory = new Inventory(names.design(), names.design().equals(design) ? facts : Facts.of(names.design().topology()));
+        Facts ofNamed = names.design().equals(design) ? facts : Facts.of(names.design().topology());
+        conversions = new RowRoles(names.design(), ofNamed, kind, source == Source.TABLE ? withAcceptedNames() : List.of());
+        inventory = new Inventory(conversions.design(), conversions.facts());
         network = new NetworkWriter(inventory);
         places = new PlaceWriter(inventory);
         roles = new RoleWriter(inventory, network);
+    }
+
+    /// A row whose name is rejected has no values here.
+    private List<Row> withAcceptedNames() {
+        return IntStream.range(0, rows.size())
+                .mapToObj(index -> names.refusal(index).isEmpty() ? rows.get(index) : new Row(Optional.empty(), Map.of())).toList();
     }
 
     MachineEdit write() {
@@ -115,7 +124,7 @@ final class MachineWriter {
         Row row = rows.get(index);
         names.refusal(index).ifPresent(reason -> CellValues.require(false, reason));
         if (row.target().isPresent()) {
-            return new MachineRow(inventory, kind, row.target().get());
+            return new MachineRow(inventory, kind, conversions.machine(index).orElse(row.target().get()));
         }
         String name = CellValues.text(row.text(MachineField.NAME))
                 .orElseThrow(() -> new IllegalArgumentException("A new " + kind.noun() + " needs a name."));
@@ -133,6 +142,7 @@ final class MachineWriter {
 
     private void writeRole(int index) {
         MachineRow row = Objects.requireNonNull(accepted.get(index));
+        conversions.refusal(index).ifPresent(reason -> CellValues.require(false, reason));
         Role role = Role.parse(rows.get(index).text(MachineField.ROLE), kind);
         if (source == Source.FILE && row.role() != role && row.role() != Role.NONE) {
             refused.add(

@@ -1,6 +1,7 @@
 package org.quorate.compose.hosts;
 
 import java.util.Optional;
+import org.quorate.analysis.MachineRole;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -34,11 +35,25 @@ public enum Role {
         return !text.isEmpty() && name.regionMatches(true, 0, text, 0, text.length());
     }
 
+    static Optional<Role> find(String text, MachineKind kind) {
+        return text.isEmpty() ? Optional.of(NONE) : kind.roles().stream().filter(role -> role.matches(text)).findFirst();
+    }
+
     static Role parse(String text, MachineKind kind) {
-        return text.isEmpty() ? NONE
-                : kind.roles().stream().filter(role -> role.matches(text)).findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "Enter one of these roles: " + String.join(", ", kind.roles().stream().map(Role::title).toList()) + "."));
+        return find(text, kind).orElseThrow(() -> new IllegalArgumentException(
+                "Enter one of these roles: " + String.join(", ", kind.roles().stream().map(Role::title).toList()) + "."));
+    }
+
+    /// Empty for a quorum device, which is no role of a machine elsewhere.
+    Optional<MachineRole> ofMachine() {
+        return switch (this) {
+            case CLUSTER_NODE -> Optional.of(MachineRole.MEMBER);
+            case REMOTE_NODE -> Optional.of(MachineRole.REMOTE);
+            case GUEST_NODE -> Optional.of(MachineRole.GUEST);
+            case OPAQUE_VM -> Optional.of(MachineRole.OPAQUE);
+            case NONE -> Optional.of(MachineRole.OUTSIDE);
+            case QUORUM_DEVICE -> Optional.empty();
+        };
     }
 
     static Role of(Optional<Element> member) {

@@ -12,7 +12,6 @@ import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Foreign;
 import org.quorate.model.Group;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -21,7 +20,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 
-/// Changes the role of a machine. A node that stays a node keeps its name, and so its fence devices, levels and constraints.
+/// Gives a machine its first role, or exchanges a role for the quorum device. [RowRoles] converts nodes.
 final class RoleWriter {
 
     private static final Pattern CIB_ID = Pattern.compile("[A-Za-z_][A-Za-z0-9._-]*");
@@ -83,8 +82,7 @@ final class RoleWriter {
     }
 
     private void replace(MachineRow row, Role role, String name) {
-        Optional<Element> old = row.member();
-        old.ifPresent(inventory::remove);
+        row.member().ifPresent(inventory::remove);
         switch (role) {
             case CLUSTER_NODE -> {
                 Optional<RemoteNodeEntry> entry = inventory.named(RemoteNodeEntry.class, name);
@@ -93,13 +91,8 @@ final class RoleWriter {
                 inventory.putMember(row.id(),
                         entry.map(each -> node.withAttributes(each.attributes()).withUtilization(each.utilization())).orElse(node));
             }
-            case REMOTE_NODE -> {
-                inventory.putMember(row.id(), inventory.fresh().connection(name, row.id(), inventory.all(ClusterNode.class).count()));
-                if (old.orElse(null) instanceof ClusterNode node && !(node.attributes().isEmpty() && node.utilization().isEmpty())) {
-                    inventory.put(new RemoteNodeEntry(inventory.fresh().id(RemoteNodeEntry.class, name), name, node.attributes(),
-                            node.utilization(), Foreign.NONE));
-                }
-            }
+            case REMOTE_NODE ->
+                    inventory.putMember(row.id(), inventory.fresh().connection(name, row.id(), inventory.all(ClusterNode.class).count()));
             case QUORUM_DEVICE -> inventory.putMember(row.id(), quorumDevice(name, Optional.of(row.id())));
             case GUEST_NODE, OPAQUE_VM, NONE -> {
             }
@@ -107,12 +100,10 @@ final class RoleWriter {
     }
 
     private void manage(MachineRow row, Role role) {
-        if (!row.role().isManaged()) {
-            row.member().ifPresent(inventory::remove);
-            List<Element> created = inventory.fresh().management((VirtualMachine) row.subject());
-            created.forEach(inventory::put);
-            inventory.putMember(row.id(), created.getFirst());
-        }
+        row.member().ifPresent(inventory::remove);
+        List<Element> created = inventory.fresh().management((VirtualMachine) row.subject());
+        created.forEach(inventory::put);
+        inventory.putMember(row.id(), created.getFirst());
         Primitive resource = (Primitive) row.member().orElseThrow();
         List<NvSet> meta = NvSet.with(resource.metaAttributes(), "remote-addr", Optional.empty());
         inventory.put(resource.withMetaAttributes(

@@ -34,6 +34,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.References;
 
 class RoleChangeTest {
@@ -75,6 +76,35 @@ class RoleChangeTest {
                 .stream().limit(2).map(port -> tuple(port.network(), port.through())).toList());
         assertThat(Room.get(after, ClusterNode.class, "remote1").addresses()).containsExactly("10.0.0.14", "10.0.1.14")
                 .isEqualTo(added.stream().map(port -> port.address().orElseThrow()).toList());
+    }
+
+    @Test
+    void aNewClusterNodeGetsTheHypervisorOfItsPeersAndSaysSo() throws Exception {
+        Design design = DesignFile.read(WITH_SERVICE_NETWORK).design();
+        Host remote = Room.get(design, Host.class, "remote1");
+        assertThat(remote.hypervisor()).isEmpty();
+
+        Offer offer = change(design, remote.id(), MachineRole.MEMBER).choices().getFirst();
+
+        assertThat(Room.get(offer.edit().apply(design), Host.class, "remote1").hypervisor()).contains("KVM");
+        assertThat(offer.edit().assumed()).contains(new Assumed("hypervisor", "KVM on remote1"));
+    }
+
+    @Test
+    void anAddressThatStaysOnALinkWithoutASubnetIsCalledAssumed() throws Exception {
+        Design design = DesignText.parse("draft.yaml", """
+                quorate: 6
+                topology:
+                  hosts: [{name: a}, {name: b}]
+                cluster:
+                  name: oak
+                  nodes: [{node: a, machine: a, addresses: [10.0.0.1]}]
+                  resources: [{primitive: b, agent: 'ocf:pacemaker:remote', machine: b, parameters: {server: 10.7.0.2}}]
+                """).design();
+
+        Offer offer = change(design, Room.id(design, Host.class, "b"), MachineRole.MEMBER).choices().getFirst();
+
+        assertThat(offer.edit().assumed()).contains(new Assumed("address on link 0", "10.7.0.2 for b"));
     }
 
     @Test

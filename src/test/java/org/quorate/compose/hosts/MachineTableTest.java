@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
+import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.table.CellRange;
 import org.quorate.compose.table.DesignTable;
 import org.quorate.compose.table.Table;
@@ -199,8 +200,18 @@ class MachineTableTest {
 
         assertThat(facts().nodes().clusterNodes()).extracting(Node::name).containsExactly("node1", "node2", "remote1");
         assertThat(named(Primitive.class, "node3").parameter("server")).contains("10.0.0.13");
-        assertThat(named(ClusterNode.class, "remote1").addresses()).containsExactly("10.0.0.61");
+        assertThat(named(ClusterNode.class, "remote1").addresses()).containsExactly("10.0.0.61", "10.0.1.14");
         assertThat(List.of(text(2, "fencing"), text(3, "fencing"))).containsOnly("3 levels");
+    }
+
+    @Test
+    void aConversionIsTheSameAsInTheInspector() {
+        Host remote = named(Host.class, "remote1");
+        Design inInspector = RoleChange.of(THREE, facts(), remote, MachineRole.MEMBER).choices().getFirst().edit().apply(THREE);
+
+        enter(3, "role", "Cluster node");
+
+        assertThat(table.design().topology()).isEqualTo(inInspector.topology());
     }
 
     @Test
