@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
@@ -18,6 +19,9 @@ import org.quorate.model.Primitive;
 
 /// Provides the fence devices of a level for a node. Reuses existing devices, and changes only the values that the user has changed.
 final class DeviceWriter {
+
+    private static final List<String> TUNING = Stream.of("reboot", "off", "on", "monitor", "status", "list")
+            .flatMap(action -> Stream.of("pcmk_" + action + "_timeout", "pcmk_" + action + "_retries")).toList();
 
     private final FencingSetup setup;
     private final ExistingFencing existing;
@@ -143,8 +147,22 @@ final class DeviceWriter {
                 device = DeviceSettings.write(device, setting, value.get());
             }
         }
-        draft.put(device);
+        draft.put(withTuningOfPeers(device, level));
         return name;
+    }
+
+    /// Adds the retries and timeouts on which all existing devices with the same method and agent agree.
+    private Primitive withTuningOfPeers(Primitive device, PlannedLevel level) {
+        List<Primitive> peers = existing.devices(level.method()).map(FenceDevice::primitive)
+                .filter(peer -> peer.agent().equals(device.agent())).toList();
+        Primitive tuned = device;
+        for (String parameter : TUNING) {
+            List<Optional<String>> values = peers.stream().map(peer -> peer.parameter(parameter)).distinct().toList();
+            if (values.size() == 1 && values.getFirst().isPresent() && device.parameter(parameter).isEmpty()) {
+                tuned = DeviceParameters.with(tuned, parameter, values.getFirst().get());
+            }
+        }
+        return tuned;
     }
 
     /// Where the existing devices differ, a new device takes the agent and user of the first, and a secret with the default name.

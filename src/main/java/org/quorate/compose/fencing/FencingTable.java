@@ -106,6 +106,12 @@ public final class FencingTable implements Table<FencingTable> {
                         .formatted(Names.listed(sharing(column, node).stream().map(Node::name).toList(), 3), column.kind().noun()));
     }
 
+    @Override
+    public boolean continuesSeries(Position at) {
+        return at.row() > 0 && at.column() > 0 && failure(at.column()).isEmpty()
+                && values.get(at.column() - 1).column().countsUp(setup, setup.nodes().get(at.row() - 1), setup.nodes().get(at.row()));
+    }
+
     private Cell value(LevelColumn each, Node node) {
         ValueColumn column = each.column();
         if (!setup.applies(each.level().method(), node)) {

@@ -98,6 +98,15 @@ record ValueColumn(Kind kind, int supply) {
         return supply < Math.max(1, setup.values(node).outlets().size());
     }
 
+    /// Whether the value of a node can follow that of the node above. A guessed PDU, or an outlet of another, would power off another host.
+    boolean countsUp(FencingSetup setup, Node above, Node node) {
+        return switch (kind) {
+            case PDU -> false;
+            case OUTLET -> setup.values(above).outlet(supply).pdu().equals(setup.values(node).outlet(supply).pdu());
+            case BMC, PDU_ADDRESS, HYPERVISOR, VM, WATCHDOG -> true;
+        };
+    }
+
     /// Identifies a value that no two nodes may share; empty if it may be shared.
     Optional<List<Object>> uniqueKey(FencingSetup setup, Node node) {
         NodeValues values = setup.values(node);

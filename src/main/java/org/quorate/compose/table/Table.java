@@ -30,6 +30,11 @@ public interface Table<T extends Table<T>> {
         return List.of();
     }
 
+    /// Whether a missing value can follow from the one above it by counting up.
+    default boolean continuesSeries(Position at) {
+        return true;
+    }
+
     /// The reason for the state of a cell.
     default Optional<String> note(Position at) {
         return Optional.empty();

@@ -95,15 +95,17 @@ public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, K
             return fillDown(table, range, true);
         }
         int first = table.cell(range.cursor()).text().isEmpty() ? Math.max(0, range.top() - 1) : range.top();
-        int missing = lastBelow(table, range.cursor(), cell -> cell.state() == Table.State.MISSING);
-        int last = missing > range.top() ? missing : lastBelow(table, range.cursor(), cell -> cell.editable() && cell.text().isEmpty());
+        int missing = lastBelow(table, range.cursor(), at -> table.cell(at).state() == Table.State.MISSING && table.continuesSeries(at));
+        int empty = lastBelow(table, range.cursor(),
+                at -> table.cell(at).editable() && table.cell(at).text().isEmpty() && table.continuesSeries(at));
+        int last = missing > range.top() ? missing : empty;
         return first == last ? new TableEdit<>(table, List.of())
                 : fillDown(table, new CellRange(new Position(first, range.left()), new Position(last, range.right())), true);
     }
 
-    private static int lastBelow(Table<?> table, Position start, Predicate<Table.Cell> wanted) {
+    private static int lastBelow(Table<?> table, Position start, Predicate<Position> wanted) {
         return IntStream.range(start.row() + 1, table.rowCount())
-                .takeWhile(row -> wanted.test(table.cell(new Position(row, start.column()))))
+                .takeWhile(row -> wanted.test(new Position(row, start.column())))
                 .max().orElse(start.row());
     }
 
@@ -136,7 +138,7 @@ public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, K
                 Position at = new Position(row, column);
                 Table.Cell above = table.cell(new Position(row - 1, column));
                 if (table.cell(at).state() == Table.State.MISSING && above.state() != Table.State.MISSING
-                        && above.text().matches(".*\\d.*")) {
+                        && above.text().matches(".*\\d.*") && table.continuesSeries(at)) {
                     return Optional.of(at);
                 }
             }

@@ -21,7 +21,9 @@ import org.quorate.compose.fencing.FencingSetup.Consent;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.compose.table.Table;
 import org.quorate.compose.table.Table.Position;
+import org.quorate.compose.table.TableEdit;
 import org.quorate.designfile.DesignFile;
+import org.quorate.fencing.DeviceParameters;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -68,6 +70,28 @@ class FencingSetupTest {
         assertThat(host.controller().flatMap(ManagementController::address)).contains("10.0.9.3");
         assertThat(host.supplies()).extracting(PowerSupply::outlet).containsOnly(Optional.of("2"));
         assertThat(notices(Setups.of(fenced))).isEmpty();
+    }
+
+    @Test
+    void noSeriesLeadsToAnotherPdu() {
+        Design lastWithoutPdus =
+                Setups.rooms(3).change(Host.class, "host3", host -> host.withSupplies(List.of())).design();
+        FencingSetup ipmi = paste(Setups.of(lastWithoutPdus), 0, 1, "10.0.9.1\n10.0.9.2\n10.0.9.3");
+        FencingSetup firstRack = paste(ipmi.adding(FencingMethod.PDU), 0, 3, "1\t10.0.9.101\tpdu-a2\t1\t10.0.9.102");
+        FencingTable table = FencingTable.of(firstRack);
+
+        assertThat(TableEdit.firstGap(table).map(gap -> table.columns().get(gap.column()).title())).contains("PDU address");
+    }
+
+    @Test
+    void aNewDeviceGetsTheRetriesOfItsPeers() {
+        Design two = paste(Setups.of(Setups.rooms(3).design()), 0, 1, "10.0.9.1\n10.0.9.2").result().design();
+        Design tuned = Edit.put("", List.of(DeviceParameters.with(device(two, "fence-node1"), "pcmk_reboot_retries", "4"),
+                DeviceParameters.with(device(two, "fence-node2"), "pcmk_reboot_retries", "4"))).apply(two);
+
+        Design three = paste(Setups.of(tuned), 2, 1, "10.0.9.3").result().design();
+
+        assertThat(device(three, "fence-node3").parameter("pcmk_reboot_retries")).contains("4");
     }
 
     @Test
