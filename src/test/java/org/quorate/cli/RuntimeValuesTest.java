@@ -89,6 +89,13 @@ class RuntimeValuesTest {
     }
 
     @Test
+    void aFragmentIsCautionedOnlyAboutTheStateOfItsOwnResources() {
+        assertThat(Answer.to("export", path("paf.yaml"), "--format", "cib", "--select", "pgsqld").err()).contains("cannot keep");
+        assertThat(Answer.to("export", path("paf.yaml"), "--format", "cib", "--select", "pg-ip").out()).contains("<primitive")
+                .doesNotContain("cannot keep");
+    }
+
+    @Test
     void anInitialValueIsDriftOnlyIfTheClusterLacksIt() throws IOException {
         String cib = file("cib.xml", RuntimeCases.azure("-1000000"));
         String design = file("design.yaml", Answer.to("import", cib, "-o", "-").out());

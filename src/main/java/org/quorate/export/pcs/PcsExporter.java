@@ -67,7 +67,7 @@ public final class PcsExporter implements Exporter {
 
     @Override
     public Optional<String> caution(Design design, ExportOptions options) {
-        return options.section().equals(Optional.of("nodes")) ? RuntimeNotes.lostState(design.topology())
+        return options.section().equals(Optional.of("nodes")) ? RuntimeNotes.lostState(design.topology(), options)
                 : Excerpt.caution(design.topology(), options);
     }
 

@@ -11,6 +11,8 @@ import org.quorate.export.pcs.CorosyncCommands.Command;
 /// @param reason the end of a sentence
 record StopOrder(boolean pushFirst, String reason) {
 
+    private static final String TIE_BREAKER = "Corosync decides at its start whether the number of nodes allows auto_tie_breaker";
+
     /// Empty where nothing needs a stop.
     ///
     /// @param joins whether cluster nodes join, which they do before the push
@@ -22,11 +24,13 @@ record StopOrder(boolean pushFirst, String reason) {
                     "Pacemaker shuts down if watchdog fencing is configured but SBD is not running"));
         }
         boolean setsOnlyQuorum = stopped.stream().allMatch(command -> command.calls("quorum", "update"));
-        if (joins && setsOnlyQuorum && stopped.stream().anyMatch(command -> command.words().contains(TieBreakerState.OPTION + "=1"))) {
-            return Optional.of(new StopOrder(true, "Corosync decides at its start whether the number of nodes allows auto_tie_breaker"));
+        boolean setsTieBreaker = stopped.stream().anyMatch(command -> command.words().contains(TieBreakerState.OPTION + "=1"));
+        if (joins && setsOnlyQuorum && setsTieBreaker) {
+            return Optional.of(new StopOrder(true, TIE_BREAKER));
         }
         if (joins && stopped.stream().anyMatch(command -> !command.byHand())) {
-            return Optional.of(new StopOrder(false, "new nodes join before the push, and need the new corosync.conf"));
+            String restart = setsTieBreaker ? ". Restart the cluster again after the push, because " + TIE_BREAKER : "";
+            return Optional.of(new StopOrder(false, "new nodes join before the push, and need the new corosync.conf" + restart));
         }
         if (stopped.stream().anyMatch(command -> command.setsTwoNode("1"))) {
             return Optional.of(new StopOrder(true,

@@ -56,6 +56,7 @@ class CorosyncChangeTest {
                 case "no-tie" -> "  corosync: {quorum: {auto_tie_breaker: 0}}\n";
                 case "last" -> "  corosync: {quorum: {last_man_standing: 1}}\n";
                 case "active" -> "  corosync: {totem: {link_mode: active}}\n";
+                case "tie-and-active" -> "  corosync: {totem: {link_mode: active}, quorum: {auto_tie_breaker: 1}}\n";
                 case "sideways" -> "  corosync: {totem: {link_mode: sideways}}\n";
                 case "encrypted" -> "  corosync: {totem: {crypto_cipher: aes256, crypto_hash: sha256}}\n";
                 case "plain" -> "  corosync: {totem: {crypto_cipher: none, crypto_hash: none}}\n";
@@ -99,6 +100,12 @@ class CorosyncChangeTest {
     @Test
     void theTieBreakerIsSetAfterTheFourthNodeHasJoined() throws UnusableFileException {
         assertThat(script("3", "4 tie")).contains("FUNCTIONS=(join build push outage ");
+    }
+
+    @Test
+    void aTieBreakerThatIsSetBeforeTheJoinNeedsAnotherRestart() throws UnusableFileException {
+        assertThat(script("3", "4 tie-and-active")).contains("Restart the cluster again after the push");
+        assertThat(script("3", "4 active")).doesNotContain("Restart the cluster again");
     }
 
     @Test
