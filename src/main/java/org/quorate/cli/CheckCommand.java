@@ -5,7 +5,9 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.FixForecast;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.GoalMatrix;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,7 +125,7 @@ final class CheckCommand implements Callable<Integer> {
         CheckText text;
         try {
             checked = check(input, loading.join());
-            text = new CheckText(checked, shortfall, hiddenNotices, streams.text());
+            text = new CheckText(checked, format == Format.text ? found(input) : Map.of(), shortfall, hiddenNotices, streams.text());
             if (format == Format.text) {
                 text.printVerdict(worst);
             }
@@ -165,6 +168,16 @@ final class CheckCommand implements Callable<Integer> {
                     goals, events -> replay(design.name(), events)));
         }
         return checked;
+    }
+
+    private Map<String, FoundState> found(CheckInput input) throws Refusal, UnusableFileException {
+        Map<String, FoundState> found = new HashMap<>();
+        for (DesignFiles.Named design : input.designs()) {
+            if (design.hasStatus()) {
+                FoundState.of(design.factsWithStatus(assuming.in(design.design()))).ifPresent(state -> found.put(design.name(), state));
+            }
+        }
+        return found;
     }
 
     private Optional<String> replay(String file, List<String> events) {

@@ -13,6 +13,7 @@ import org.quorate.model.Ordered;
 import org.quorate.model.Value;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.ReportedStatus;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.SchedulingProblem;
 
@@ -78,6 +79,14 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
         List<String> stopped = nodes.entrySet().stream().filter(entry -> entry.getValue().isEmpty()).map(Map.Entry::getKey).toList();
         return new Placement(nodes, StopChains.among(stopped, problem, assignment.places()), assignment.places().entrySet().stream()
                 .filter(each -> each.getValue().runs() && each.getValue().role() == Role.PROMOTED).map(Map.Entry::getKey).collect(Collectors.toSet()));
+    }
+
+    /// A resource that is about to start has no reason to be idle.
+    static Placement present(ReportedStatus status) {
+        Placement present = of(status.problem(), status.present());
+        Set<String> stopped = present.idle.stream().map(Idle::resource).collect(Collectors.toSet());
+        List<Idle> idle = of(status.problem(), status.plan()).idle.stream().filter(each -> stopped.contains(each.resource())).toList();
+        return new Placement(present.nodes, idle, present.promoted);
     }
 
     /// The node of an instance; empty when it would not run or does not exist.

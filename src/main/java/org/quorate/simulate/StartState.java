@@ -10,10 +10,17 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 import org.quorate.text.Names;
 
-/// The state that views show and predictions begin with: a fresh start, or the imported [Status] after its pending actions.
+/// The state that views show and predictions begin with: a fresh start, or the imported [Status] after its pending actions,
+/// as far as their fencing can succeed.
 public final class StartState {
+
+    /// The name of the state in a CIB's status.
+    public static final String AS_FOUND = "As found";
+    /// The name of a fresh start.
+    public static final String ALL_NODES_UP = "All nodes up";
 
     private final Facts facts;
     private final Optional<Status> status;
@@ -31,6 +38,30 @@ public final class StartState {
 
     public boolean isImported() {
         return status.filter(each -> !each.onlyIfHealthy() || isHealthy(each)).isPresent();
+    }
+
+    public String name() {
+        return isImported() ? AS_FOUND : ALL_NODES_UP;
+    }
+
+    /// The placement that views show for this state. As found, nothing is recovered yet; [Placement#estimate] is the result of that.
+    public Placement present() {
+        return isImported() ? found().orElseThrow() : Placement.estimate(facts);
+    }
+
+    /// Where the status has each instance, even if a fresh start replaces it; empty without a status.
+    public Optional<Placement> found() {
+        return recovery().map(PendingRecovery::status)
+                .map(reported -> facts.keep(Placement.class, AS_FOUND, () -> Placement.present(reported)));
+    }
+
+    /// What the status leaves to be done, even if a fresh start replaces it; empty without a status.
+    public Optional<PendingRecovery> recovery() {
+        return status.map(this::recovery);
+    }
+
+    private PendingRecovery recovery(Status known) {
+        return facts.keep(PendingRecovery.class, () -> PendingRecovery.of(facts, known.cib()));
     }
 
     /// Whether a node is down, something has failed, or other resources run than after a fresh start.
@@ -83,11 +114,12 @@ public final class StartState {
     }
 
     private LiveClusterState live(Status known) {
-        return facts.keep(LiveClusterState.class, () -> LiveClusterState.of(facts, known.cib()));
+        return facts.keep(LiveClusterState.class, () -> recovery(known).completed());
     }
 
     private boolean isHealthy(Status known) {
         return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).down().isEmpty()
+                && recovery(known).fencing().isEmpty()
                 && running(placement(live(known))).equals(running(placement(FreshStart.unblocked(facts)))))).isGood();
     }
 

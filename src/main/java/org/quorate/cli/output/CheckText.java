@@ -2,6 +2,7 @@ package org.quorate.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.finding.Severity;
@@ -9,6 +10,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.rules.Cause;
 import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalSummary;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
@@ -19,13 +21,17 @@ import org.quorate.text.Names;
 public final class CheckText {
 
     private final List<Checked> designs;
+    private final Map<String, FoundState> found;
     private final Optional<String> shortfall;
     private final Optional<String> hiddenNotices;
     private final TextOutput out;
 
+    /// @param found     the status of each design that has one, by its name
     /// @param shortfall why the input was not read completely, as a sentence
     /// @param hiddenNotices counts the messages about the input that only `--verbose` prints
-    public CheckText(List<Checked> designs, Optional<String> shortfall, Optional<String> hiddenNotices, TextOutput out) {
+    public CheckText(List<Checked> designs, Map<String, FoundState> found, Optional<String> shortfall, Optional<String> hiddenNotices,
+            TextOutput out) {
+        this.found = found;
         this.designs = designs;
         this.shortfall = shortfall;
         this.hiddenNotices = hiddenNotices;
@@ -48,9 +54,14 @@ public final class CheckText {
             out.line(designs.stream().anyMatch(CheckText::hasOpenGoals) ? Style.WARNING : Style.GOOD, "Check passed: " + detail);
         }
         if (designs.size() == 1) {
+            printFound(designs.getFirst());
             printMissingInput(designs.getFirst());
             printAssumedSizes(designs.getFirst());
         }
+    }
+
+    private void printFound(Checked design) {
+        Optional.ofNullable(found.get(design.name())).ifPresent(state -> FoundText.printHeadline(state, out));
     }
 
     private boolean lacksInput(Checked design) {
@@ -93,6 +104,7 @@ public final class CheckText {
             if (designs.size() > 1) {
                 out.unwrapped("", Style.BOLD, design.name(), "");
                 headline(design).ifPresent(out::line);
+                printFound(design);
                 printMissingInput(design);
                 printAssumedSizes(design);
             }

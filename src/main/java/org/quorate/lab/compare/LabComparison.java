@@ -15,11 +15,11 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.TargetVersions;
-import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -45,7 +45,7 @@ public final class LabComparison {
         WhatIf fresh = WhatIf.of(facts, Engine.BUILT_IN);
         start = compare(fresh.next(fresh.running(), List.of()), started);
         whatIf = cib.filter(_ -> start.resources().stream().anyMatch(row -> row.agreement() != Agreement.SAME))
-                .map(live -> WhatIf.now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, live))).orElse(fresh);
+                .map(live -> WhatIf.now(facts, Engine.BUILT_IN, PendingRecovery.of(facts, live).completed())).orElse(fresh);
         condition = whatIf.running();
         earlier = start.resources().stream()
                 .map(row -> new StepComparison.ResourceRow(row.resource(), row.observed(), row.observed(), Agreement.SAME)).toList();

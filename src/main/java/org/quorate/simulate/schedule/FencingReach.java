@@ -86,10 +86,11 @@ final class FencingReach {
                         && work.problem.isFencedAfterHost(nodes.get(node).name(), nodes.get(host).name()));
     }
 
-    /// A remote node that fails together with cluster nodes or resources is noticed only when those have been recovered.
+    /// A remote node that fails together with cluster nodes or resources is noticed only when those have been recovered. A status
+    /// shows only what has been noticed.
     private boolean isNoticedLate(int node) {
         Item item = work.problem.connections[node];
-        if (item == null || !work.rsc(item).isActive()) {
+        if (item == null || !work.state.hasRun() || !work.rsc(item).isActive()) {
             return false;
         }
         if (isStranded(node) && !work.marks(work.rsc(item)).contains(Activity.Mark.NOWHERE)) {
@@ -130,7 +131,7 @@ final class FencingReach {
     }
 
     /// A guest is fenced by stopping its VM, which needs the VM's host up or fenced. What will be connected counts as up.
-    private boolean canFenceGuest(Rsc vm) {
+    boolean canFenceGuest(Rsc vm) {
         for (int host : vm.runningOn) {
             Item connection = work.problem.connections[host];
             boolean fenceable = connection != null && connection.container != null ? canFenceGuest(work.rsc(connection.container)) : canFence(host) && !isFencedInVain(host);

@@ -20,6 +20,7 @@ final class KnownStatus {
     final boolean quorum;
     final FoundNode[] nodes;
     final Found[] found;
+    final List<FailedOperation> failures = new ArrayList<>();
     /// by node
     private final List<Map<String, String>> attributes = new ArrayList<>();
     private final Map<String, XmlElement> states = new HashMap<>();

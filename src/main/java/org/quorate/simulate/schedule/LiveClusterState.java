@@ -1,10 +1,8 @@
 package org.quorate.simulate.schedule;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,48 +14,52 @@ import org.quorate.cib.XmlElement;
 import org.quorate.model.CibBoolean;
 
 /// The state of a running cluster, read from the `<status>` section of its CIB, after the scheduler's pending actions.
+/// Actions that wait for a fencing that fails are not carried out.
 ///
 /// @param start   what is up, and what runs where
-/// @param off     cluster nodes that are down; one that is lost counts as fenced
+/// @param off     cluster nodes that are down, fenced or lost
 /// @param granted the tickets that the cluster has
 /// @param placedAnew the resources that come to run on a node where the status does not have them
 /// @param stopped the resources that a failure keeps stopped, with their remote and guest nodes
 /// @param connecting the remote nodes and failed guest nodes that are up only if the pending actions succeed
 /// @param blocked the resources that Pacemaker neither stops nor recovers
+/// @param stuck   the nodes that stay unclean, because their fencing fails
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
-        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked) {
+        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked, List<FenceTarget> stuck) {
 
-    /// what a CIB says of itself, and not of its configuration
-    private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
-
-    /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
-    public static LiveClusterState of(Facts facts, XmlElement cib) {
-        return of(facts, cib, known -> Startup.from(known.banning(StoppedByFailure.forbidden(known))));
+    /// @param stuck the cluster and remote nodes whose fencing fails
+    public static LiveClusterState of(ReportedStatus status, List<FenceTarget> stuck) {
+        return of(status, stuck, Startup::from);
     }
 
-    /// The same, but running resources keep the scores and attributes that their agents have reported.
+    /// Counts all lost nodes as fenced. Running resources keep the scores and attributes that their agents have reported.
     public static LiveClusterState asReported(Facts facts, XmlElement cib) {
-        return of(facts, cib, known -> Startup.asReported(known.banning(StoppedByFailure.forbidden(known))));
+        return of(ReportedStatus.of(facts, cib), List.of(), Startup::asReported);
     }
 
-    private static LiveClusterState of(Facts facts, XmlElement cib, Function<ClusterState, Startup> settling) {
-        XmlElement configured = SchedulingProblem.cib(AgentState.applied(facts, cib));
-        Map<String, String> attributes = new HashMap<>(configured.attributes());
-        OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
-        XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));
-        ClusterState read = StatusReading.of(new XmlElement("cib", attributes, List.of(configured.children().getFirst(), status)),
-                facts.agents());
+    private static LiveClusterState of(ReportedStatus status, List<FenceTarget> stuck, Function<ClusterState, Startup> settling) {
+        ClusterState read = status.state();
         SchedulingProblem problem = read.problem();
-        List<String> lost = names(problem, node -> !node.isRemote() && read.node(node.index()).unclean());
-        ClusterState known = read.without(lost);
-        Startup start = settling.apply(known);
+        List<String> unfenced = stuck.stream().map(FenceTarget::node).toList();
+        List<String> fenced = status.targets().stream().filter(target -> target.kind() == Node.Kind.CLUSTER && !stuck.contains(target))
+                .map(FenceTarget::node).toList();
+        ClusterState known = read.without(fenced);
+        List<String> forbidden = StoppedByFailure.forbidden(known);
+        Startup start = stuck.isEmpty() ? settling.apply(known.banning(forbidden)) : stalled(read.banning(forbidden), fenced, unfenced);
         return new LiveClusterState(start,
                 set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
                 set(problem, node -> known.node(node.index()).standby() || isSetWhileAway(known, node, "standby")),
                 set(problem, node -> known.node(node.index()).maintenance() || isSetWhileAway(known, node, "maintenance")),
                 problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
                 placedAnew(known, start.assignment()), StoppedByFailure.in(known, start.assignment()),
-                names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known));
+                names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known), stuck);
+    }
+
+    /// A transition with a fencing that fails never completes, so no other follows it.
+    private static Startup stalled(ClusterState status, List<String> fenced, List<String> unfenced) {
+        ClusterState state = status.beyondFencing(unfenced);
+        Assignment plan = Scheduler.assign(state.problem(), state);
+        return new Startup(state.running(plan).without(fenced).beyondFencing(unfenced), plan);
     }
 
     private static List<String> blocked(ClusterState status) {

@@ -33,7 +33,12 @@ final class OnlineStatus {
         expected = state.attribute("expected").orElse("").toLowerCase(java.util.Locale.ROOT);
         this.fencing = fencing;
         this.shutdown = shutdown;
-        this.terminate = terminate != null && (CibBoolean.isTrue(terminate) || terminate.matches("[1-9].*"));
+        this.terminate = terminates(terminate);
+    }
+
+    /// Whether a value of the node attribute `terminate` requests fencing.
+    static boolean terminates(@Nullable String value) {
+        return value != null && (CibBoolean.isTrue(value) || value.matches("[1-9].*"));
     }
 
     /// later versions write the time since when it is so

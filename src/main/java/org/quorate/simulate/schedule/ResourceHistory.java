@@ -9,6 +9,8 @@ import org.quorate.cib.XmlElement;
 /// Source: lib/pengine/unpack.c (`unpack_lrm_resource`, `unpack_rsc_op`, `unpack_rsc_op_failure`)
 final class ResourceHistory {
 
+    private record Failure(Operation operation, OnFail response) {}
+
     private final KnownStatus known;
     private final FailureHandling handling;
     private final FailureExpiry expiry;
@@ -16,6 +18,7 @@ final class ResourceHistory {
     private final OperationEffect effect;
     private final Found found;
     private final int node;
+    private final List<Failure> failures = new ArrayList<>();
 
     ResourceHistory(KnownStatus known, FailureHandling handling, Found found, int node) {
         this.known = known;
@@ -34,6 +37,7 @@ final class ResourceHistory {
         found.onFail = OnFail.IGNORE;
         found.lastFailure = null;
         MergeSort.sorted(operations, Operation.byAge()).forEach(operation -> operation(operation, operations));
+        failures.forEach(this::record);
         new ResourceState(known, found, node).conclude(found.onFail);
         Role target = ItemOptions.targetRole(found.item);
         if (target != Role.UNKNOWN && (found.next == Role.UNKNOWN || target.isBelow(found.next))) {
@@ -42,6 +46,13 @@ final class ResourceHistory {
         if (before.isAbove(found.role)) {
             found.role = before;
         }
+    }
+
+    private void record(Failure failure) {
+        Operation operation = failure.operation();
+        boolean isCurrent = found.onFail != OnFail.IGNORE && found.role.isAbove(Role.STOPPED);
+        known.failures.add(new FailedOperation(known.problem.configured(found.item.id), operation.isProbe() ? "probe" : operation.task(),
+                known.name(node), isCurrent, failure.response() == OnFail.FENCE));
     }
 
     private void operation(Operation operation, List<Operation> all) {
@@ -106,6 +117,7 @@ final class ResourceHistory {
 
     private void failed(Operation operation, int result, FailureHandling.Response response) {
         found.lastFailure = operation;
+        failures.add(new Failure(operation, response.onFail()));
         if (found.onFail.compareTo(response.onFail()) < 0) {
             found.onFail = response.onFail();
         }

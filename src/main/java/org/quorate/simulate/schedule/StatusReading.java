@@ -38,6 +38,12 @@ public final class StatusReading {
 
     /// The state that a CIB with a `<status>` describes, with the problem of its configuration.
     static ClusterState of(XmlElement cib, AgentDescriptions agents) {
+        return withFailures(cib, agents).state();
+    }
+
+    record Result(ClusterState state, List<FailedOperation> failures) {}
+
+    static Result withFailures(XmlElement cib, AgentDescriptions agents) {
         ProblemReading.Past past = past(cib);
         StatusReading reading = new StatusReading(cib, past, agents);
         ClusterState state = reading.read();
@@ -46,7 +52,7 @@ public final class StatusReading {
             reading = new StatusReading(cib, past, agents);
             state = reading.read();
         }
-        return state;
+        return new Result(state, reading.known.failures.stream().distinct().toList());
     }
 
     /// What reading has shown of names and of resources that are not configured any more: with that it is read again.

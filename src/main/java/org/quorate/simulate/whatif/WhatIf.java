@@ -29,6 +29,7 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Decision;
+import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.PathLimits;
@@ -146,11 +147,22 @@ public final class WhatIf implements Baseline {
         for (StoppedByFailure stopped : present.stopped()) {
             facts.resources().find(stopped.resource()).ifPresent(resource -> failed.add(Part.of(resource.id())));
         }
+        Set<String> stuck = new LinkedHashSet<>();
+        Map<String, String> owed = new LinkedHashMap<>();
+        for (FenceTarget target : present.stuck()) {
+            stuck.add(target.node());
+            target.failure().ifPresent(failure -> owed.put(target.node(), failure.resource()));
+            if (target.failure().isEmpty() && target.cause() != FenceTarget.Cause.NO_QUORUM) {
+                facts.nodes().find(target.node()).ifPresent(node -> failed.add(Part.of(node.element())));
+            }
+        }
+        Set<String> down = new LinkedHashSet<>(present.off());
+        down.removeAll(stuck);
         // The failed parts replace the bans, so that a return ends them.
         ClusterState state = present.start().state().withoutBans();
-        return new ClusterCondition(failed, present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
+        return new ClusterCondition(failed, down, present.standby(), present.maintenance(), present.granted(), List.of(), stuck, up,
                 VoteState.running(VoteRules.of(facts)).without(present.off()), state, placement(present.start().assignment().places()),
-                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
+                Set.of(), owed, Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
     }
 
     /// Nothing starts where it has no path. A resource that could then run nowhere keeps its place, so that every outcome reports it.

@@ -12,6 +12,7 @@ import org.quorate.cli.SimulateAnswer;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -28,7 +29,7 @@ class LiveClusterStateTest {
             ClusterCondition resting = whatIf.next(whatIf.running(), List.of(new Event.Standby(node, true))).after();
 
             ClusterCondition now = WhatIf
-                    .now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, StatusWriting.cib(resting.running())))
+                    .now(facts, Engine.BUILT_IN, PendingRecovery.of(facts, StatusWriting.cib(resting.running())).completed())
                     .running();
 
             assertThat(places(now)).as("seed " + seed).isEqualTo(places(resting));

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 
 class OwnAgentsInStatusTest {
 
@@ -16,7 +17,7 @@ class OwnAgentsInStatusTest {
 
     @Test
     void aLiveStatusIsScheduledWithTheUsersAgents() {
-        assertThat(LiveClusterState.of(facts, StatusWriting.cib(startup.state())).problem().items).extracting(item -> item.sets)
+        assertThat(PendingRecovery.of(facts, StatusWriting.cib(startup.state())).completed().problem().items).extracting(item -> item.sets)
                 .contains(Map.of("ready", "1"));
     }
 

@@ -40,11 +40,11 @@ import org.quorate.report.Review;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.schedule.ClusterState;
-import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.StatusWriting;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -104,7 +104,7 @@ class ReplicationTest {
         Facts facts = Facts.of(design.topology());
         ClusterState reported = play(design, "cut:hana@hana2").after().running();
         WhatIf now =
-                WhatIf.now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, StatusWriting.cib(reported)));
+                WhatIf.now(facts, Engine.BUILT_IN, PendingRecovery.of(facts, StatusWriting.cib(reported)).completed());
         assertThat(ScenarioRun.play(now, List.of(List.of("hana1"))).getLast().warnings()).map(Warning::word).contains("no-current-replica");
     }
 

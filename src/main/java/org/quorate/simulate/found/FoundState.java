@@ -1,0 +1,181 @@
+package org.quorate.simulate.found;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.cib.XmlElement;
+import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
+import org.quorate.simulate.Idle;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.Status;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.FailedOperation;
+import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.ReportedStatus;
+import org.quorate.simulate.whatif.fencing.PendingFencing;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
+
+/// The cluster as it was found: what the status of its CIB reports before any pending action. Immutable.
+public final class FoundState {
+
+    /// A resource that is stopped for one of these reasons is meant to be, or has another entry.
+    private static final Set<Reason> INTENDED = Set.of(Reason.TARGET_ROLE, Reason.UNMANAGED, Reason.INSTANCES);
+
+    private final Facts facts;
+    private final PendingRecovery recovery;
+    private final ReportedStatus status;
+    private final LiveClusterState recovered;
+    private final Assignment present;
+    private final Placement placement;
+    private final Map<String, NodeCondition> nodes = new LinkedHashMap<>();
+    private final List<FoundEntry> entries;
+
+    private FoundState(Facts facts, StartState start, PendingRecovery recovery) {
+        this.facts = facts;
+        this.recovery = recovery;
+        status = recovery.status();
+        recovered = start.imported().or(start::replaced).orElseThrow();
+        present = status.present();
+        placement = start.found().orElseThrow();
+        for (String node : status.problem().nodeNames()) {
+            if (!status.isOfBundle(node) || fencing(node).isPresent()) {
+                nodes.put(node, NodeCondition.of(status.state().node(node), fencing(node).isPresent()));
+            }
+        }
+        entries = FoundEntries.of(this);
+    }
+
+    /// Empty without a status. It is also present if predictions use a fresh start because the status is not healthy.
+    public static Optional<FoundState> of(Facts facts) {
+        StartState start = StartState.of(facts);
+        return start.recovery().map(recovery -> facts.keep(FoundState.class, () -> new FoundState(facts, start, recovery)));
+    }
+
+    /// The same for a status that the facts of the design do not include. Each call computes it again.
+    public static Optional<FoundState> of(Topology topology, Optional<XmlElement> cib) {
+        return cib.isEmpty() ? Optional.empty() : of(Facts.of(topology, Status.of(cib)));
+    }
+
+    /// What the CIB says in `have-quorum`.
+    public boolean hasQuorum() {
+        return status.state().hasQuorum();
+    }
+
+    /// Cluster, remote and guest nodes. The node inside a bundle's container is listed only if it is unclean.
+    public Map<String, NodeCondition> nodes() {
+        return Collections.unmodifiableMap(nodes);
+    }
+
+    public Optional<NodeCondition> condition(String node) {
+        return Optional.ofNullable(nodes.get(node));
+    }
+
+    /// The nodes that wait for fencing.
+    public List<PendingFencing> fencing() {
+        return recovery.fencing();
+    }
+
+    public Optional<PendingFencing> fencing(String node) {
+        return fencing().stream().filter(each -> each.node().equals(node)).findFirst();
+    }
+
+    /// All failures that are not cleaned up, including those that are already recovered.
+    public List<FailedOperation> failures() {
+        return status.failures();
+    }
+
+    /// Has an element for each node of a blocked resource.
+    public List<BlockedResource> blocked() {
+        List<String> failed = status.blocked();
+        List<BlockedResource> blocked = new ArrayList<>();
+        recovered.start().assignment().places().forEach((instance, placed) -> {
+            if (placed.reason().equals(Optional.of(Reason.UNFENCED)) && isWorkload(instance)) {
+                blocked.add(new BlockedResource(resource(instance), placed.node().orElseThrow(), BlockedResource.Cause.FENCING));
+            }
+        });
+        present.nodes().forEach((instance, node) -> {
+            if (failed.contains(resource(instance)) && status.state().isBlocked(instance)) {
+                blocked.add(new BlockedResource(resource(instance), node, BlockedResource.Cause.FAILURE));
+            }
+        });
+        return blocked.stream().distinct().toList();
+    }
+
+    /// The resources that are configured as unmanaged, or run on a node in maintenance.
+    public List<String> unmanaged() {
+        return status.unmanaged();
+    }
+
+    /// The resources of which one instance is active on several nodes, with these nodes.
+    public Map<String, List<String>> multiplyActive() {
+        Map<String, List<String>> active = new LinkedHashMap<>();
+        present.places().forEach((instance, placed) -> {
+            if (placed.before().size() > 1 && !status.isMigrating(instance)) {
+                active.putIfAbsent(resource(instance), placed.before());
+            }
+        });
+        return active;
+    }
+
+    /// The resources that the status has on unclean nodes, with these nodes. Fence devices and connections are omitted.
+    public Map<String, List<String>> onUncleanNodes() {
+        Map<String, List<String>> waiting = new LinkedHashMap<>();
+        present.nodes().forEach((instance, node) -> {
+            if (nodes.get(node) == NodeCondition.UNCLEAN && isWorkload(instance)) {
+                List<String> known = waiting.computeIfAbsent(resource(instance), _ -> new ArrayList<>());
+                if (!known.contains(node)) {
+                    known.add(node);
+                }
+            }
+        });
+        return waiting;
+    }
+
+    /// The resources that run nowhere, although neither they nor their prerequisites are disabled. Fence devices and connections are
+    /// omitted.
+    public List<String> stopped() {
+        Set<String> active = present.nodes().keySet().stream().map(this::resource).collect(Collectors.toSet());
+        Set<String> intended = placement.idle().stream().filter(idle -> INTENDED.contains(idle.root())).map(Idle::resource)
+                .collect(Collectors.toSet());
+        return present.places().keySet().stream().filter(this::isWorkload).map(this::resource).distinct()
+                .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
+    }
+
+    /// Where the status has each instance, also on an unclean node.
+    public Placement placement() {
+        return placement;
+    }
+
+    /// What is wrong, the worst first; empty for a healthy cluster.
+    public List<FoundEntry> entries() {
+        return entries;
+    }
+
+    /// Whether quorum is lost, a node is unclean, or a resource is failed or blocked.
+    public boolean hasFailure() {
+        return !entries.isEmpty() && entries.getFirst().kind().isFailure();
+    }
+
+    /// The worst entries in one line of up to three short sentences.
+    public String headline() {
+        return FoundEntries.headline(entries);
+    }
+
+    private String resource(String instance) {
+        return status.problem().configured(instance);
+    }
+
+    private boolean isWorkload(String instance) {
+        return !status.problem().isConnection(instance)
+                && !(facts.resources().find(resource(instance)).orElse(null) instanceof Primitive primitive && primitive.isFenceDevice());
+    }
+}

@@ -1,0 +1,19 @@
+package org.quorate.simulate.whatif.fencing;
+
+import java.util.Optional;
+import org.quorate.simulate.schedule.FenceTarget;
+
+/// A node that waits for fencing in a cluster status, and whether that fencing can succeed.
+///
+/// @param obstacle  why it cannot succeed, in words after "because"; empty if it can
+/// @param isCertain false if only a fence device with unknown targets can fence the node
+public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain) {
+
+    public String node() {
+        return target.node();
+    }
+
+    public boolean canSucceed() {
+        return obstacle.isEmpty();
+    }
+}

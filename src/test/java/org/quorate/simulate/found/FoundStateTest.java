@@ -1,0 +1,104 @@
+package org.quorate.simulate.found;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.Status;
+import org.quorate.simulate.schedule.FailedOperation;
+
+class FoundStateTest {
+
+    private static List<String> entries(FoundCibs cib) throws Exception {
+        return cib.found().entries().stream().map(FoundEntry::text).toList();
+    }
+
+    @Test
+    void aLostNodeAndItsStrandedRemoteNodeWaitForFencing() throws Exception {
+        FoundState found = FoundCibs.lostNode().found();
+
+        assertThat(found.nodes()).containsOnly(entry("node1", NodeCondition.ONLINE), entry("node2", NodeCondition.UNCLEAN),
+                entry("node3", NodeCondition.ONLINE), entry("remote1", NodeCondition.UNCLEAN));
+        assertThat(found.placement().node("app")).contains("remote1");
+        assertThat(found.placement().node("remote1")).contains("node2");
+        assertThat(found.entries()).extracting(FoundEntry::text).containsExactly(
+                "remote1 is unclean and cannot be fenced. Cause: no cluster node can take over the connection to the node. "
+                        + "Fencing fails because no fence device targets remote1.",
+                "app is blocked. Recovery waits until remote1 is fenced.",
+                "node2 is unclean and waits for fencing. Cause: the node left the cluster unexpectedly.");
+        assertThat(found.headline())
+                .isEqualTo("remote1 is unclean and cannot be fenced. app is blocked. node2 is unclean and waits for fencing.");
+    }
+
+    @Test
+    void viewsShowThePlacementBeforeTheRecovery() throws Exception {
+        Facts facts = FoundCibs.lostNode().withDeviceForRemote().facts();
+
+        assertThat(StartState.of(facts).name()).isEqualTo("As found");
+        assertThat(StartState.of(facts).present().node("app")).contains("remote1");
+        assertThat(Placement.estimate(facts).node("app")).contains("node3");
+        assertThat(FoundState.of(facts).orElseThrow().onUncleanNodes()).containsOnly(entry("app", List.of("remote1")));
+    }
+
+    @Test
+    void itIsKnownWhenPredictionsUseAFreshStart() throws Exception {
+        Facts found = FoundCibs.lostNode().facts();
+        Facts design = Facts.of(found.topology(), Status.ifHealthy(found.observed()));
+
+        assertThat(StartState.of(design).name()).isEqualTo("All nodes up");
+        assertThat(FoundState.of(design).orElseThrow().blocked())
+                .containsExactly(new BlockedResource("app", "remote1", BlockedResource.Cause.FENCING));
+        assertThat(FoundState.of(Facts.of(found.topology()))).isEmpty();
+    }
+
+    @Test
+    void withoutQuorumALostNodeCannotBeFenced() throws Exception {
+        FoundState found = FoundCibs.lostNode().withDeviceForRemote().with("have-quorum=\"1\"", "have-quorum=\"0\"").found();
+
+        assertThat(found.headline()).startsWith("The cluster has no quorum. node2 is unclean and cannot be fenced.");
+        assertThat(found.fencing("node2").orElseThrow().obstacle()).contains("the cluster has no quorum");
+    }
+
+    @Test
+    void aNodeWaitsBehindOneThatCannotBeFenced() throws Exception {
+        FoundState found = FoundCibs.lostNode().withDeviceForRemote().with("value=\"node2\"", "value=\"node1\"").found();
+
+        assertThat(found.fencing("remote1").orElseThrow().obstacle().orElseThrow()).startsWith("fencing is queued behind node2");
+    }
+
+    @Test
+    void aFailedStopRequiresFencing() throws Exception {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().withDeviceForRemote().withFailed("stop", 0);
+
+        assertThat(cib.found().failures()).containsExactly(new FailedOperation("app", "stop", "remote1", true, true));
+        assertThat(entries(cib)).containsExactly("remote1 is unclean and waits for fencing. Cause: the stop of app has failed.",
+                "app has failed. The stop failed on remote1.");
+    }
+
+    @Test
+    void withoutFencingAFailedStopBlocksTheResource() throws Exception {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().withFailed("stop", 0).with("name=\"stonith-enabled\" value=\"true\"",
+                "name=\"stonith-enabled\" value=\"false\"");
+
+        assertThat(entries(cib)).containsExactly("app is blocked. Recovery on remote1 needs a repair and a cleanup.");
+    }
+
+    @Test
+    void aFailureThatIsRecoveredIsNotCurrent() throws Exception {
+        FoundCibs failed = FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000);
+        FoundCibs recovered = failed.with("call-id=\"3\"", "call-id=\"1\"");
+
+        assertThat(failed.found().headline()).isEqualTo("app has failed.");
+        assertThat(recovered.found().hasFailure()).isFalse();
+        assertThat(entries(recovered)).containsExactly("app has an earlier failure. The monitor failed on remote1.");
+    }
+
+    @Test
+    void aHealthyClusterHasNoEntry() throws Exception {
+        assertThat(FoundCibs.lostNode().withNode2Online().found().headline()).isEqualTo("All nodes are online, and nothing has failed.");
+    }
+}
