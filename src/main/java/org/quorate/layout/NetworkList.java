@@ -3,6 +3,7 @@ package org.quorate.layout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.layout.Laid.Child;
 
 /// Lays out the list of networks below the diagram.
@@ -10,17 +11,37 @@ final class NetworkList {
 
     private static final double GAP = 10;
     private static final double NARROWEST = 600;
+    private static final double ROUNDING = 0.01;
 
     private NetworkList() {
     }
 
-    /// The list shares the last row of the diagram if that has room for all of it.
+    /// The list takes a gap at the foot of the diagram if that has room for all of it, in one row or two.
     ///
     /// @param foot   the lower edge of the diagram
     /// @param others the boxes of the diagram
     static List<Child> of(Box root, Rect foot, List<Child> others) {
-        double top = foot.y() - NetworkBoxes.LIST_HEIGHT;
-        double width = root.children(Box.Kind.NETWORK).mapToDouble(network -> network.cabling().width() + GAP).sum() - GAP;
+        List<Double> widths = root.children(Box.Kind.NETWORK).map(network -> network.cabling().width()).toList();
+        Rect below = new Rect(foot.x(), foot.y() + 2 * GAP, Math.max(foot.width(), NARROWEST), 0);
+        return in(root, gap(foot, others, rowWidth(widths), NetworkBoxes.LIST_HEIGHT)
+                .or(() -> gap(foot, others, twoRowWidth(widths), 2 * NetworkBoxes.LIST_HEIGHT + GAP)).orElse(below));
+    }
+
+    private static double rowWidth(List<Double> widths) {
+        return widths.stream().mapToDouble(width -> width + GAP).sum() - GAP;
+    }
+
+    private static double twoRowWidth(List<Double> widths) {
+        double narrowest = rowWidth(widths);
+        for (int first = 1; first < widths.size(); first++) {
+            narrowest = Math.min(narrowest, Math.max(rowWidth(widths.subList(0, first)), rowWidth(widths.subList(first, widths.size()))));
+        }
+        return narrowest;
+    }
+
+    /// The leftmost free place of a size between the boxes at the foot.
+    private static Optional<Rect> gap(Rect foot, List<Child> others, double width, double height) {
+        double top = foot.y() - height;
         List<Rect> lastRow = others.stream().map(Child::rect).filter(other -> other.bottom() > top - Sizes.SITE_GAP)
                 .sorted(Comparator.comparingDouble(Rect::x)).toList();
         double left = foot.x();
@@ -29,7 +50,7 @@ final class NetworkList {
                 left = Math.max(left, other.right() + 2 * GAP);
             }
         }
-        return in(root, !lastRow.isEmpty() && left + width <= foot.right() ? new Rect(left, top, width, 0) : foot.moved(0, 2 * GAP));
+        return !lastRow.isEmpty() && left + width <= foot.right() ? Optional.of(new Rect(left, top, width, height)) : Optional.empty();
     }
 
     /// @param room its upper left corner and its width
@@ -39,7 +60,7 @@ final class NetworkList {
         double y = room.y();
         for (Box network : root.children(Box.Kind.NETWORK).toList()) {
             double width = network.cabling().width();
-            if (x > room.x() && x + width > room.x() + Math.max(room.width(), NARROWEST)) {
+            if (x > room.x() && x + width > room.right() + ROUNDING) {
                 x = room.x();
                 y += NetworkBoxes.LIST_HEIGHT + GAP;
             }

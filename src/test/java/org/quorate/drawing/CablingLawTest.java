@@ -73,7 +73,8 @@ class CablingLawTest {
     @MethodSource("seeds")
     void holdsForRandomDesigns(long seed) throws Exception {
         Scene plain = Scene.of(DesignText.parse("random.yaml", RandomCabling.design(seed)).design());
-        new Reading(seed % 4 < 2 ? plain.withPortLabels() : plain).check();
+        new Reading(plain).check();
+        new Reading(plain.withPortLabels()).check();
     }
 
     @Tag("full")

@@ -128,8 +128,8 @@ class WideLayoutTest {
     void threeSitesFillAWideScreen() throws Exception {
         Rect all = Layouts.pack(read("window-look/three-sites.yaml")).showing(Set.of(), true).bounds();
 
-        assertThat(all.width() / all.height()).isBetween(1.5, 2.0);
-        assertThat(all.height()).isLessThan(1060);
+        assertThat(all.width() / all.height()).isBetween(1.55, 2.0);
+        assertThat(all.height()).isLessThan(1030);
     }
 
     @Test
