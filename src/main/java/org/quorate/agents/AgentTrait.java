@@ -119,5 +119,7 @@ public enum AgentTrait {
     /// raises a `stonith-timeout` that is too short
     RAISES_TIMEOUT,
     /// keeps data in files or on a disk, and needs that data on each node where it starts
-    KEEPS_DATA
+    KEEPS_DATA,
+    /// reports a failure for every fencing request
+    ALWAYS_FAILS
 }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
@@ -57,12 +58,14 @@ final class Res12RepeatedOperation implements Rule {
     }
 
     private static Problem problem(Primitive primitive, Operation operation) {
-        Problem problem = Problem.of("%s has more than one %s operation with interval %s."
+        boolean recurs = Durations.millis(operation.interval()).filter(millis -> millis == 0).isEmpty();
+        Problem repeated = Problem.of("%s has more than one %s operation with interval %s."
                 .formatted(primitive.name(), operation.name(), operation.interval()), primitive.id())
-                .because("Pacemaker rejects the duplicate operation.")
+                .because(recurs ? "Pacemaker rejects the duplicate operation." : "Pacemaker uses only the first one.")
                 .at("interval", operation.interval())
                 .withCase(operation.name());
-        boolean ofOtherRole = primitive.operations().stream().anyMatch(first -> key(first).equals(key(operation))
+        Problem problem = recurs ? repeated : repeated.as(Severity.WARNING);
+        boolean ofOtherRole = recurs && primitive.operations().stream().anyMatch(first -> key(first).equals(key(operation))
                 && !Objects.equals(first.options().get(ROLE), operation.options().get(ROLE)));
         return ofOtherRole ? Durations.millis(operation.interval()).map(millis -> problem.fix(apart(primitive, operation, millis))).orElse(problem)
                 : problem.fix(Remedy.change("Remove the duplicate operation", primitive.id(), Primitive.class, each -> {

@@ -145,4 +145,9 @@ class Ops11KnownWordsTest {
                         on("gw").ofCase("agent").at("type").as(Severity.ERROR).stating("ocf:heartbeat:ping", "ocf:pacemaker:ping"))
                 .everyFixRemoves();
     }
+
+    @Test
+    void bothProvidersHaveAStatefulAgent() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("r", "ocf:heartbeat:Stateful")).findsNothing();
+    }
 }

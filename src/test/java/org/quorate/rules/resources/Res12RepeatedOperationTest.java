@@ -5,6 +5,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.rules.RuleVerdict;
@@ -33,5 +34,14 @@ class Res12RepeatedOperationTest {
         RuleVerdict.of(rule, designs).finds(on("A").ofCase("monitor").at("interval").stating("10s")).everyFixRemoves();
         assertThat(rule.check(designs.facts()).findFirst().orElseThrow().fixes().getFirst().edit().apply(designs.design()).topology()
                 .named(Primitive.class, "A").orElseThrow().operations()).extracting(Operation::interval).containsExactly("10s", "11s", "12s");
+    }
+
+    @Test
+    void aSecondStartIsUnusedAndNeverMadeRecurring() {
+        Designs designs = Designs.cluster().nodes(2).resource("A").operation("A", "start", "0", "role", "Master")
+                .operation("A", "start", "0", "role", "Slave");
+        RuleVerdict.of(rule, designs).finds(on("A").ofCase("start").at("interval").as(Severity.WARNING)).everyFixRemoves();
+        assertThat(rule.check(designs.facts()).findFirst().orElseThrow().fixes().getFirst().edit().apply(designs.design()).topology()
+                .named(Primitive.class, "A").orElseThrow().operations()).extracting(Operation::interval).containsExactly("0");
     }
 }

@@ -88,6 +88,16 @@ class Res22RunsNowhereTest {
     }
 
     @Test
+    void aDiskMonitorSetsItsAttribute() throws UnusableFileException {
+        RuleVerdict.of(rule, imported("""
+                <clone id="C"><primitive id="D" class="ocf" provider="pacemaker" type="diskd"><instance_attributes id="D-i">
+                <nvpair id="D-n" name="name" value="disk"/></instance_attributes></primitive></clone>
+                <primitive id="A" class="ocf" provider="pacemaker" type="Dummy"/>""", """
+                <rsc_location id="L" rsc="A"><rule id="R" score="-INFINITY">
+                <expression id="E" attribute="disk" operation="not_defined"/></rule></rsc_location>""")).findsNothing();
+    }
+
+    @Test
     void aBundleMayHaveMoreReplicasThanNodes() throws UnusableFileException {
         RuleVerdict.of(rule, imported("""
                 <bundle id="B"><podman image="i" replicas="3"/><network ip-range-start="10.0.0.9"/>

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.finding.Severity;
 import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
@@ -35,7 +34,7 @@ final class Fen19DevicesStandAlone implements Rule {
         Stream<Problem> group = facts.resources().groupOf(device.name()).stream()
                 .map(each -> Problem.of("Fence device " + device.name() + " is in group " + each.name() + ".", device.id(),
                         each.id())
-                        .because("Fencing would depend on a group member that cannot recover until fencing completes.")
+                        .because("A failed start of one member also stops the later members, and a stopped device is not monitored.")
                         .fix(ResourceRemedy.leaveGroup(each, device.name())));
         Stream<Problem> clone = facts.resources().parent(device.name()).filter(Clone.class::isInstance).map(Clone.class::cast).stream()
                 .map(each -> Problem.of("Fence device " + device.name() + " is in clone " + each.name() + ".", device.id(),
@@ -54,8 +53,8 @@ final class Fen19DevicesStandAlone implements Rule {
             case LocationConstraint _, TicketConstraint _ -> false;
         }).map(constraint -> Problem.of("Constraint " + constraint.name() + " links fence device " + device.name()
                 + " to another resource.", device.id(), constraint.id())
-                .as(Severity.ERROR)
-                .because("Fencing can wait for a resource that is itself waiting for fencing.")
+                .because("Pacemaker uses the device regardless of the constraint. If the device needs that resource, "
+                        + "it cannot fence the node that runs the resource.")
                 .fix(ResourceRemedy.drop(List.of(constraint))));
     }
 }

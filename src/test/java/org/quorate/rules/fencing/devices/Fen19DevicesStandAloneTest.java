@@ -4,7 +4,6 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
 class Fen19DevicesStandAloneTest {
@@ -32,14 +31,14 @@ class Fen19DevicesStandAloneTest {
     @Test
     void afterAnotherResource() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").order("A", "fence-node1"))
-                .finds(on("fence-node1", "ord-A-fence-node1").as(Severity.ERROR))
+                .finds(on("fence-node1", "ord-A-fence-node1"))
                 .everyFixRemoves();
     }
 
     @Test
     void withAnotherResource() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").colocation("fence-node1", "A", "INFINITY"))
-                .finds(on("fence-node1", "col-fence-node1-A").as(Severity.ERROR))
+                .finds(on("fence-node1", "col-fence-node1-A"))
                 .everyFixRemoves();
     }
 

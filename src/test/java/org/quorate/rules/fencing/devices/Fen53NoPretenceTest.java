@@ -33,4 +33,10 @@ class Fen53NoPretenceTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("ping", "fence_heuristics_ping", "node1")
                 .level("node1", 1, "ping", "fence-node1")).findsNothing();
     }
+
+    @Test
+    void aFailingTestDeviceDoesNotHideTheNextLevel() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("f1", "fence_dummy", "node1").param("f1", "mode", "fail")
+                .level("node1", 1, "f1").level("node1", 2, "fence-node1")).findsNothing();
+    }
 }
