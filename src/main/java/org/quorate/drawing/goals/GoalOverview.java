@@ -13,6 +13,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.simulate.goal.StoppedServices;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Premises;
@@ -21,7 +22,7 @@ import org.quorate.text.Names;
 
 /// A goal matrix with the texts that the Goals view shows.
 ///
-/// @param causes sentences on missed and unknown goals, and on the premises of the others; it can be empty
+/// @param causes sentences on missed and unknown goals, on stopped services without a goal, and on premises; it can be empty
 public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
 
     private static final int NAMED = 3;
@@ -53,6 +54,7 @@ public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
         if (!gaps.isEmpty()) {
             sentences.add("Some goals cannot be decided: %s.".formatted(Names.first(gaps, NAMED)));
         }
+        new StoppedServices(matrix).summary().ifPresent(sentences::add);
         sentences.addAll(new Premises(facts).of(matrix, matrix.required()));
         return String.join(" ", sentences);
     }

@@ -20,6 +20,7 @@ import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.StoppedServices;
 
 /// The texts of a goal matrix in lines and columns, for the window and for pictures.
 ///
@@ -29,8 +30,9 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public static final String CORNER = "Service and goal";
     public static final String DATA_LOSS = "may lose data";
     public static final String MANUAL = "manual step";
+    public static final String STOPPED = "stays down, and has no goal";
     public static final String NOTE =
-            "Each cell shows the worst failure of its kind; “+ ?” adds an unknown time. Plain cells are not required by a goal";
+            "Each cell shows the worst failure of its kind; “>” marks a time with an unknown part. Plain cells are not required by a goal";
 
     private static final Box PENDING = Box.plain(new Entry("…", ""));
 
@@ -38,7 +40,9 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public record Line(Entry heading, List<Box> boxes, Optional<GoalRow> row) {
     }
 
-    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData, boolean isConditional, boolean hasManualStep) {
+    /// @param isStopped whether the failure stops a service that has no goal
+    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData, boolean isConditional, boolean hasManualStep,
+            boolean isStopped) {
 
         /// Returns the third line of the cell; it can be empty.
         public String remark() {
@@ -49,12 +53,12 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         }
 
         private static Box plain(Entry text) {
-            return new Box(text, Optional.empty(), false, false, false);
+            return new Box(text, Optional.empty(), false, false, false, false);
         }
 
-        private static Box of(GoalCell cell) {
+        private static Box of(GoalCell cell, StoppedServices stopped) {
             return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional(),
-                    !cell.manualSteps().isEmpty());
+                    !cell.manualSteps().isEmpty(), stopped.marks(cell));
         }
     }
 
@@ -66,9 +70,10 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         ClusterRows cluster = new ClusterRows(facts);
         List<Entry> headings = new ArrayList<>();
         columns.forEach((kind, column) -> headings.add(column.map(cluster::heading).orElse(new Entry(kind.label(), ""))));
+        StoppedServices stopped = new StoppedServices(matrix);
         List<Line> lines = new ArrayList<>();
         for (GoalRow row : matrix.rows()) {
-            List<Box> boxes = boxes(columns.values(), column -> Box.of(row.cell(column.kind())));
+            List<Box> boxes = boxes(columns.values(), column -> Box.of(row.cell(column.kind()), stopped));
             lines.add(new Line(new Entry(row.label(), row.description()), boxes, Optional.of(row)));
         }
         List<Box> quorum = boxes(columns.values(), each -> Box.plain(cluster.quorum(each, matrix)));
@@ -91,7 +96,7 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         Line own = lines.get(line);
         Box box = own.boxes().get(column);
         String verdict = box.verdict().map(each -> box.isConditional() ? "goal met only under conditions" : "goal " + each.text())
-                .orElse(own.row().isPresent() ? "not required" : "");
+                .orElse(box.isStopped() ? STOPPED : own.row().isPresent() ? "not required" : "");
         String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "",
                 box.hasManualStep() ? "needs an administrator" : "", verdict)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));

@@ -5,6 +5,7 @@ import java.util.List;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
@@ -110,6 +111,10 @@ public final class GoalsDrawing {
             sketch.card(bounds, 6, look.ground(), Token.LINE, 1);
             sketch.icon(x - 1, baseline - 13, 16, look.icon(), look.ink());
             sketch.text(x + 19, baseline, box.text().value(), Sketch.NAME, Token.INK, right);
+        } else if (box.isStopped()) {
+            sketch.card(bounds, 6, Token.PANEL, Token.LINE, 1);
+            sketch.icon(x - 1, baseline - 13, 16, Icon.WARNING, Token.WARNING);
+            sketch.text(x + 19, baseline, box.text().value(), Sketch.NAME, Token.INK, right);
         } else {
             sketch.card(bounds, 6, Token.PANEL, Token.LINE, 1);
             sketch.text(x, baseline, box.text().value(), Sketch.TEXT, Token.MUTED, right);
@@ -129,6 +134,10 @@ public final class GoalsDrawing {
             sketch.icon(x, top + 10, 16, look.icon(), look.ink());
             String text = verdict == GoalVerdict.UNKNOWN ? "unknown, or met if…" : verdict.text();
             x = sketch.text(x + 20, top + 22, text, Sketch.TEXT, Token.INK, width) + 3 * GAP;
+        }
+        if (table.lines().stream().flatMap(line -> line.boxes().stream()).anyMatch(GoalTable.Box::isStopped)) {
+            sketch.icon(x, top + 10, 16, Icon.WARNING, Token.WARNING);
+            sketch.text(x + 20, top + 22, GoalTable.STOPPED, Sketch.TEXT, Token.INK, width);
         }
         append(sketch, "Legend", 32);
     }

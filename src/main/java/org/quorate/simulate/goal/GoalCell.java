@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
@@ -129,17 +128,17 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return trials.stream().flatMap(trial -> trial.effect().comeback().manualSteps().stream()).distinct().toList();
     }
 
-    /// Returns the first line of the cell: `41 s`, `12 s + ?`, `39 of 40`, `Stops`, `No outage`.
+    /// Returns the first line of the cell: `41 s`, `> 12 s` if a part of the time is unknown, `39 of 40`, `Stops`, `No outage`.
     public String value() {
-        return value(ServiceEffect.State.SERVES.label(), time -> time.seconds() + (time.isPartial() ? " s + ?" : " s"));
+        return value(ServiceEffect.State.SERVES.label());
     }
 
-    /// Returns the same for a narrow column of outages: `none`, `87 s`, or `> 87 s` if a part of the time is unknown.
+    /// Returns the same for a narrow column whose heading names the outage, where `none` suffices.
     public String briefValue() {
-        return value("none", Downtime::brief);
+        return value("none");
     }
 
-    private String value(String noOutage, Function<Downtime, String> duration) {
+    private String value(String noOutage) {
         if (worst.isEmpty()) {
             return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : noOutage;
         }
@@ -148,7 +147,8 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.uninterrupted() < service.instances()))) {
             return (isTooFew ? effect.instances() : effect.uninterrupted()) + " of " + service.instances();
         }
-        return effect.downtime().map(duration).orElse(effect.state() == ServiceEffect.State.SERVES ? noOutage : effect.state().label());
+        return effect.downtime().map(Downtime::brief)
+                .orElse(effect.state() == ServiceEffect.State.SERVES ? noOutage : effect.state().label());
     }
 
     /// Returns the second line: the failure, `accepted`, or the missing data. It can be empty.

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
@@ -41,5 +42,17 @@ class GoalTableTest {
 
         assertThat(kinds).map(kind -> table.spoken(table.quorumLine(), table.kinds().indexOf(kind)))
                 .containsExactly("Quorum, Any host: Kept, if all nodes run", "Quorum, Rack: Kept");
+    }
+
+    @Test
+    void withoutGoalsTheServicesThatOneFailureStopsAreMarked() {
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("free").resource("pinned").confine("pinned", "node1")
+                .resource("off").meta("off", "target-role", "Stopped").design();
+        Facts facts = Facts.of(design.topology());
+        GoalOverview overview = GoalOverview.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.HOST)), facts);
+
+        assertThat(overview.table().lines()).filteredOn(line -> line.boxes().stream().anyMatch(GoalTable.Box::isStopped))
+                .map(line -> line.heading().value()).containsExactly("pinned");
+        assertThat(overview.causes()).contains("One failure can stop 1 service without a goal: pinned.");
     }
 }

@@ -22,9 +22,12 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.widget.control.Hints;
+import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.finding.Verdicts;
 import org.quorate.drawing.goals.GoalTable;
+import org.quorate.finding.Severity;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.ClusterRows.Entry;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -204,8 +207,11 @@ final class GoalGrid extends ScrollPane {
 
     private Node cell(int line, int column) {
         GoalTable.Box box = table.lines().get(line).boxes().get(column);
-        Label value = Labels.of(box.text().value(), box.verdict().isPresent() ? "strong" : "muted", "goal-value");
+        Label value = Labels.of(box.text().value(), box.verdict().isPresent() || box.isStopped() ? "strong" : "muted", "goal-value");
         box.verdict().map(Verdicts::icon).ifPresent(value::setGraphic);
+        if (box.isStopped()) {
+            value.setGraphic(Icons.of(Severities.code(Severity.WARNING), Severities.style(Severity.WARNING)));
+        }
         VBox cell = new VBox(value, Labels.of(box.text().detail(), "muted", "goal-detail"));
         if (!box.remark().isEmpty()) {
             cell.getChildren().add(Labels.of(box.remark(), "goal-data-loss", "goal-detail"));

@@ -18,6 +18,7 @@ import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.StoppedServices;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Ranges;
 
@@ -69,7 +70,8 @@ final class GoalsHeader extends VBox {
         GoalMatrix matrix = overview.matrix();
         String hint = matrix.services().isEmpty()
                 ? services.emptyGuestAdvice().orElse("The design has no services. Add one in the Services view.")
-                : "Add a goal to specify which service must survive which failures.";
+                : new StoppedServices(matrix).summary().map(stopped -> stopped + " ").orElse("")
+                        + "Add a goal to specify which service must survive which failures.";
         show(matrix.headline(), matrix.verdict().isPresent() && !matrix.services().isEmpty() ? overview.causes() : hint);
         matrix.verdict().map(Verdicts::icon).ifPresent(headline::setGraphic);
     }
