@@ -44,6 +44,7 @@ public final class SecretPlaceholder {
 
     /// Reports the secrets for which an export has placeholders.
     public static LeftOut omitted(List<String> names) {
-        return LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of " + String.join(", ", names) + ".");
+        return new LeftOut(Optional.empty(),
+                "Secrets became placeholders. Replace QUORATE-SECRET(NAME) with the value of " + String.join(", ", names) + ".", false);
     }
 }

@@ -23,7 +23,11 @@ final class GuestSizeOption {
         GuestSize usual = GuestSize.of(facts);
         GuestSize size = new GuestSize(read("--guest-memory", memory, CellValues::memory).orElse(usual.memory()),
                 read("--guest-cpus", cpus, CellValues::cpus).orElse(usual.cpus()));
-        return Optional.of(size).filter(_ -> Headroom.appliesTo(facts) || !memory.isEmpty() || !cpus.isEmpty());
+        return Optional.of(size).filter(_ -> Headroom.appliesTo(facts) || isSpecified());
+    }
+
+    boolean isSpecified() {
+        return !memory.isEmpty() || !cpus.isEmpty();
     }
 
     private static Optional<Integer> read(String option, String text, Function<String, Optional<Integer>> parser) throws Refusal {

@@ -88,7 +88,8 @@ final class SweepCommand implements Callable<Integer> {
         Checker checker = search.apply(profile.checkerForPrediction(named.design(), named.name()));
         Design design = checker.described(assuming.in(named.design()));
         Facts facts = beginning.facts(design.topology(), named);
-        Optional<GuestSize> size = guestSize.in(facts);
+        boolean wantsHeadroom = format == Format.json || guestSize.isSpecified() || streams.display().isVerbose();
+        Optional<GuestSize> size = guestSize.in(facts).filter(_ -> wantsHeadroom);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
         Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);

@@ -49,5 +49,7 @@ public enum Trait {
     BEYOND_GOALS,
 
     /// An earlier version of the design missed this goal, and the window is checking it again. No rule reports such a finding.
-    PENDING
+    PENDING,
+    /// The first object can run in only one place. Such findings about one resource are listed together.
+    ONE_PLACE
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.cib.CibImport;
@@ -227,8 +228,12 @@ public final class Importer {
         return List.of(cluster, RuntimeValues.deployed(RuntimeValues.imported(now, cluster), cluster));
     }
 
+    /// Matches the summary, a list of nodes or a resource in the output of `pcs status` and `crm_mon`.
+    private static final Pattern STATUS_LINE =
+            Pattern.compile("Current DC: |Online: \\[ |\\((ocf|stonith|systemd|service|lsb):[\\w:@./-]+\\):\\s+[A-Z]");
+
     private static UnusableFileException unknown(NamedText file) {
-        if (file.text().contains("Current DC: ")) {
+        if (STATUS_LINE.matcher(file.text()).find()) {
             return unusable(file, "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead.");
         }
         if (file.text().lines().anyMatch(line -> line.startsWith("quorate:"))) {

@@ -11,9 +11,12 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.SimilarFindings;
+import org.quorate.finding.Trait;
+import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.LocationConstraint;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 
 /// Represents one entry in a list of findings for people. It merges causes that need separate fixes, but only one decision.
 ///
@@ -21,8 +24,12 @@ import org.quorate.text.Count;
 /// @param commonCause a sentence without a full stop, if the findings have a cause that none of them states in full
 public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
 
-    /// Identifies the findings of one rule about the location constraints of one resource.
-    private record ConstraintsOf(String rule, Optional<String> caseId, LocationConstraint.Subject resource) {}
+    /// Identifies what several findings say about the placement of one resource.
+    private sealed interface Topic {}
+
+    private record ConstraintsOf(String rule, Optional<String> caseId, LocationConstraint.Subject resource) implements Topic {}
+
+    private record OnePlace(ElementId resource) implements Topic {}
 
     public FindingEntry {
         causes = List.copyOf(causes);
@@ -37,16 +44,16 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
         takeAbsentNodes(rest, facts).ifPresent(entries::add);
 
         Elements elements = facts.topology().elements();
-        Map<ConstraintsOf, List<Cause>> byResource = new LinkedHashMap<>();
+        Map<Topic, List<Cause>> byTopic = new LinkedHashMap<>();
         for (List<Cause> similar : SimilarFindings.group(rest, Cause::finding, elements)) {
-            Optional<ConstraintsOf> constraints = similar.size() > 1 ? Optional.empty() : constraintsOf(similar.getFirst(), elements);
-            if (constraints.isPresent()) {
-                byResource.computeIfAbsent(constraints.get(), _ -> new ArrayList<>()).addAll(similar);
+            Optional<Topic> topic = similar.size() > 1 ? Optional.empty() : topic(similar.getFirst().finding(), elements);
+            if (topic.isPresent()) {
+                byTopic.computeIfAbsent(topic.get(), _ -> new ArrayList<>()).addAll(similar);
             } else {
                 entries.add(new FindingEntry(similar, Optional.empty()));
             }
         }
-        byResource.values().forEach(same -> entries.add(new FindingEntry(same, Optional.empty())));
+        byTopic.values().forEach(same -> entries.add(new FindingEntry(same, Optional.empty())));
 
         IdentityHashMap<Cause, Integer> ranks = new IdentityHashMap<>();
         causes.forEach(cause -> ranks.put(cause, ranks.size()));
@@ -82,8 +89,10 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
         return Optional.of(new FindingEntry(taken, Optional.of(absent.description() + ", which causes " + Count.of(count, "finding"))));
     }
 
-    private static Optional<ConstraintsOf> constraintsOf(Cause cause, Elements elements) {
-        Finding finding = cause.finding();
+    private static Optional<Topic> topic(Finding finding, Elements elements) {
+        if (finding.has(Trait.ONE_PLACE)) {
+            return finding.subjects().stream().findFirst().map(OnePlace::new);
+        }
         return finding.subjects().stream().findFirst().flatMap(elements::find).filter(LocationConstraint.class::isInstance)
                 .map(location -> new ConstraintsOf(finding.rule(), finding.caseId(), ((LocationConstraint) location).subject()));
     }
@@ -100,7 +109,12 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
 
     /// Returns all its findings, with similar ones folded. The first group starts with [#finding].
     public List<SimilarFindings> folded(Elements elements) {
-        return SimilarFindings.of(findings(), elements);
+        if (commonCause.isEmpty()) {
+            return SimilarFindings.of(findings(), elements);
+        }
+        // The common cause already names what differs between them.
+        return Groups.of(findings(), each -> List.of(each.rule(), each.severity(), each.caseId())).stream().map(SimilarFindings::new)
+                .toList();
     }
 
     /// Returns the worst severity of its findings.

@@ -73,8 +73,8 @@ class PredictionLayoutTest {
                 Slowest failover: about 251 s (web-2, if rack-a fails).
                 Possibly slower: about 251 s plus the database's own recovery (db-3, if rack-b
                 fails).
-                Time limits apply to typical times (up to 251 s + ?), not to worst cases (up to
-                596 s).
+                Time limits apply to typical times (up to 251 s plus the database's own
+                recovery), not to worst cases (up to 596 s).
 
                 12 of 77 single failures leave services stopped or unavailable. 1 also causes
                 loss of quorum.
@@ -115,11 +115,6 @@ class PredictionLayoutTest {
                           hangs, not just unreachable. It requires SBD and a watchdog on those
                           nodes.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
-
-                Room for 20 more guests of 8 GiB; 12 after the loss of any node.
-                Memory is the limit. Guests share CPUs. All 4 guests have a known size.
-                With placement-strategy=default, Pacemaker ignores utilization and can
-                overcommit a host. Set it to balanced and add utilization attributes.
 
                 Use --verbose for the worst failures, fencing levels, sizes and probe counts.
                 """);

@@ -51,6 +51,7 @@ class FindingEntryTest {
                 .containsExactly(List.of("FEN-09", "FEN-09", "FEN-21", "RES-05", "FEN-17"), List.of("FEN-17"));
         assertThat(entries.getFirst().commonCause()).contains("The cluster has no nodes elm and oak, which causes 5 findings");
         assertThat(entries.getFirst().hasOneFix()).isFalse();
+        assertThat(entries.getFirst().folded(design.topology().elements())).map(each -> each.findings().size()).containsExactly(2, 1, 1, 1);
     }
 
     @Test
@@ -81,5 +82,13 @@ class FindingEntryTest {
         assertThat(entries).map(entry -> entry.finding().rule()).containsExactly("QUO-22", "FEN-02", "RES-05", "OPS-03");
         assertThat(entries.getFirst().harm(CHECKER.rules())).isEqualTo(Optional.of(Harm.DATA_DAMAGED));
         assertThat(entries.getLast().severity()).isEqualTo(Severity.WARNING);
+    }
+
+    @Test
+    void aPinnedVirtualMachineIsOneEntry() {
+        Design design = Designs.cluster().nodes(2).guest("vm1", "guest1").location("vm1", "node2", "-INFINITY").design();
+
+        assertThat(entries(design, "RES-28|DOM-07")).singleElement()
+                .satisfies(entry -> assertThat(rules(entry)).containsExactlyInAnyOrder("RES-28", "DOM-07"));
     }
 }

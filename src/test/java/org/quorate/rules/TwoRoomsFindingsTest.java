@@ -157,10 +157,12 @@ class TwoRoomsFindingsTest {
     @Test
     void eachCauseIsOneGroup() throws IOException {
         Design design = read("r-with-map");
-        assertThat(Cause.of(CHECKER, design, CHECKER.check(design))).map(Cause::finding)
+        assertThat(FindingEntry.of(Cause.of(CHECKER, design, CHECKER.check(design)), Facts.of(design.topology())))
+                .map(FindingEntry::finding)
                 .filteredOn(each -> each.severity() != Severity.INFO)
-                .extracting(Finding::rule).containsExactlyInAnyOrder("FEN-24", "DOM-02", "DOM-02", "FEN-56", "RES-67");
+                .extracting(Finding::rule).containsExactlyInAnyOrder("FEN-24", "DOM-02", "FEN-56", "RES-67");
         assertThat(findings(fixed(design, "FEN-56"), "FEN-56")).isEmpty();
+        assertThat(findings(fixed(design, "FEN-56"), "FEN-24")).as("the missing order is a separate cause").hasSize(1);
         assertThat(findings(read("rooms-window-only"), "DOM-10")).singleElement()
                 .satisfies(finding -> assertThat(finding.parts()).hasSize(7));
     }

@@ -44,11 +44,13 @@ public final class CheckText {
             shortfall.ifPresent(reason -> out.line(Style.WARNING, "Check incomplete: " + reason));
             return;
         }
+        boolean fails = designs.stream().anyMatch(design -> design.reaches(limit));
         String detail = counts(designs) + (designs.size() > 1 ? " (%d designs)".formatted(designs.size())
-                : headline(designs.getFirst()).map(". "::concat).orElse(""));
-        if (designs.stream().anyMatch(design -> design.reaches(limit))) {
+                : goalsAfterCounts(designs.getFirst(), fails).map(". "::concat).orElse(""));
+        if (fails) {
             out.line(Style.BAD, "Check failed: " + detail);
-        } else if (designs.stream().anyMatch(design -> lacksInput(design) || design.possible() > 0 || hasUnknownGoal(design))) {
+        } else if (shortfall.isPresent()
+                || designs.stream().anyMatch(design -> lacksInput(design) || design.possible() > 0 || hasUnknownGoal(design))) {
             out.line(Style.WARNING, "Check incomplete: " + detail);
         } else {
             out.line(designs.stream().anyMatch(CheckText::hasOpenGoals) ? Style.WARNING : Style.GOOD, "Check passed: " + detail);
@@ -57,7 +59,21 @@ public final class CheckText {
             printFound(designs.getFirst());
             printMissingInput(designs.getFirst());
             printAssumedSizes(designs.getFirst());
+        } else if (designs.stream().allMatch(design -> shortfall(design).isEmpty())) {
+            shortfall.ifPresent(reason -> out.unwrapped("", Style.BOLD, "INCOMPLETE: " + reason, ""));
         }
+    }
+
+    /// Met goals must not read as if they contradicted a failed check.
+    private static Optional<String> goalsAfterCounts(Checked design, boolean fails) {
+        boolean areMet = design.goals().verdict().filter(GoalVerdict::isSatisfied).isPresent() && design.goals().emptyGoals().isEmpty();
+        return headline(design).map(
+                text -> fails && areMet ? "Apart from that, " + Character.toLowerCase(text.charAt(0)) + text.substring(1) : text);
+    }
+
+    /// One of several design files is complete without the file that could not be read.
+    private Optional<String> shortfall(Checked design) {
+        return shortfall.filter(_ -> designs.size() == 1 || design.isImported());
     }
 
     private void printFound(Checked design) {
@@ -65,7 +81,7 @@ public final class CheckText {
     }
 
     private boolean lacksInput(Checked design) {
-        return shortfall.isPresent() || skipped(design).lacksInput();
+        return shortfall(design).isPresent() || skipped(design).lacksInput();
     }
 
     private void printMissingInput(Checked design) {
@@ -108,10 +124,9 @@ public final class CheckText {
                 printMissingInput(design);
                 printAssumedSizes(design);
             }
-            new FindingsText(design, out).print();
-            design.ifNothingElse().ifPresent(whole -> printConditional(design, whole));
+            printWorstFirst(design);
             out.paragraph();
-            new SkippedRulesText(design, shortfall, out).printUnknownGoals();
+            new SkippedRulesText(design, shortfall, out).printUndecided();
             design.goals().timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
             printUnchecked(design);
             if (designs.size() > 1 || design.possible() > 0
@@ -121,22 +136,33 @@ public final class CheckText {
         }
     }
 
+    private void printWorstFirst(Checked design) {
+        Optional<Checked> worse = design.ifNothingElse().filter(_ -> design.isWorseIfNothingElse());
+        if (worse.isPresent()) {
+            printConditional(design, worse.get(), "these findings apply:");
+            out.paragraph();
+            out.line("These findings apply in any case:");
+        }
+        new FindingsText(design, out).print();
+        if (worse.isEmpty()) {
+            design.ifNothingElse().ifPresent(whole -> printConditional(design, whole, "these findings also apply:"));
+        }
+    }
+
     private void printUnchecked(Checked design) {
         boolean hasGoals = design.goals().cells().stream().flatMap(cell -> cell.requirement().stream()).anyMatch(Requirement::mustSurvive);
+        if (!hasGoals && (out.isVerbose() || shortfall(design).isEmpty())) {
+            out.line("Survival was not checked. Run 'quorate sweep' to see what each failure stops.");
+        }
         if (out.isVerbose()) {
             if (hasGoals) {
                 design.goals().assumptions()
                         .forEach(each -> out.line(Style.DIM, each.isCondition() ? each.text() : "Assumption: " + each.text()));
-            } else {
-                out.line(Style.DIM, "Survival was not checked, because no goal requires it. Run quorate sweep to simulate each failure.");
             }
             skipped(design).printRoutine();
             return;
         }
-        List<String> unchecked = new ArrayList<>(skipped(design).routineCounts());
-        if (!hasGoals) {
-            unchecked.addFirst("survival (run sweep)");
-        }
+        List<String> unchecked = skipped(design).routineCounts();
         List<String> sentences = new ArrayList<>();
         if (!unchecked.isEmpty()) {
             sentences.add("Not checked: " + String.join(", ", unchecked));
@@ -149,7 +175,7 @@ public final class CheckText {
         }
     }
 
-    private void printConditional(Checked design, Checked whole) {
+    private void printConditional(Checked design, Checked whole, String introduction) {
         List<String> parts = design.design().topology().cluster().unknown().stream()
                 .filter(part -> part.steers() && !whole.design().topology().cluster().unknown().contains(part)).map(ClusterPart::words)
                 .toList();
@@ -157,10 +183,10 @@ public final class CheckText {
             out.paragraph();
             out.line("The cluster may have %s that the input does not show.".formatted(Names.listed(parts)));
             out.line("If it has nothing else (--assume rest=none), "
-                    + (whole.causes().isEmpty() ? "there are no more findings." : "these findings also apply:"));
+                    + (whole.causes().isEmpty() ? "there are no more findings." : introduction));
         } else if (!whole.causes().isEmpty()) {
             out.paragraph();
-            out.line("If the input shows the whole cluster (--assume rest=none), these findings also apply:");
+            out.line("If the input shows the whole cluster (--assume rest=none), " + introduction);
         }
         new FindingsText(whole, out).print();
         if (!whole.causes().isEmpty()) {
@@ -182,7 +208,7 @@ public final class CheckText {
     }
 
     private SkippedRulesText skipped(Checked design) {
-        return new SkippedRulesText(design.ifNothingElse().orElse(design), shortfall, out);
+        return new SkippedRulesText(design.ifNothingElse().orElse(design), shortfall(design), out);
     }
 
     private static String counts(List<Checked> checked) {

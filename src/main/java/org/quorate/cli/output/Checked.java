@@ -50,6 +50,12 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
         return finding.traits().contains(Trait.NO_FENCE_DEVICE) && design.topology().all(ClusterNode.class).findAny().isEmpty();
     }
 
+    /// Whether the worst finding that decides the exit code is among those that need the assumption, and others do not need it.
+    boolean isWorseIfNothingElse() {
+        return !result.findings().isEmpty()
+                && deciding().stream().anyMatch(each -> each.severity().compareTo(result.findings().getFirst().severity()) < 0);
+    }
+
     public boolean reaches(Severity limit) {
         return deciding().stream().anyMatch(finding -> finding.severity().compareTo(limit) <= 0)
                 || verdicts.stream().anyMatch(verdict -> verdict.severity().compareTo(limit) <= 0)

@@ -65,7 +65,12 @@ final class FindingsText {
         Finding worst = cause.finding().meant().isPresent() ? cause.finding()
                 : cause.findings().filter(each -> each.counterexample().isEmpty()).min(Comparator.comparing(Finding::severity))
                         .orElse(cause.finding());
-        List<List<Finding>> related = new ArrayList<>(fold(entry.findings(), Function.identity()));
+        List<List<Finding>> related = new ArrayList<>();
+        if (out.isVerbose()) {
+            entry.findings().forEach(each -> related.add(List.of(each)));
+        } else {
+            entry.folded(design.design().topology().elements()).forEach(similar -> related.add(similar.findings()));
+        }
         List<Finding> corrected = related.removeFirst();
         out.paragraph();
         if (!worst.equals(cause.finding())) {

@@ -62,8 +62,10 @@ final class SkippedRulesText {
         return reason + " " + advice(rule.missing());
     }
 
-    /// Prints the goals and scenarios that have no verdict.
-    void printUnknownGoals() {
+    /// Prints the goals and scenarios that have no verdict, and the mistakes that depend on the Corosync version.
+    void printUndecided() {
+        design.result().unjudged().stream().filter(rule -> rule.missing() == MissingData.TRANSPORT && !out.isVerbose())
+                .forEach(rule -> out.line(Style.WARNING, "%s: %s".formatted(rule.rule(), rule.reason())));
         design.result().unjudged().stream().filter(this::isOfGoals).forEach(rule -> out
                 .line(rule.missing() == MissingData.GOAL_DATA ? Style.BOLD : Style.DIM,
                         "%s: %s".formatted(rule.rule(), rule.reason())));

@@ -103,8 +103,19 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
         for (String reason : cutOffQuorumDevice(facts, outage)) {
             problem = problem.because(reason);
         }
+        problem = caseOf(domain).map(problem::withCase).orElse(problem);
         boolean isBetweenSites = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.SITE_LINK;
         return Stream.of(isBetweenSites ? problem.as(Severity.WARNING) : problem);
+    }
+
+    /// Moving nodes helps only against the failure of a location.
+    private static Optional<String> caseOf(FailureDomain domain) {
+        return switch (domain.kind()) {
+            case SWITCH, SITE_LINK, NETWORK -> Optional.of("network");
+            case FEED, PDU -> Optional.of("power");
+            case STORAGE -> Optional.of("storage");
+            case HOST, RACK, SITE -> Optional.empty();
+        };
     }
 
     private static List<String> cutOffQuorumDevice(Facts facts, Outage outage) {

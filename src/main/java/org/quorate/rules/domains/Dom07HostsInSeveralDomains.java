@@ -20,7 +20,7 @@ final class Dom07HostsInSeveralDomains implements OutageRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE);
+        return Set.of(Trait.NO_FAILOVER_NODE, Trait.ONE_PLACE);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.quorate.rules.domains;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
@@ -27,6 +28,8 @@ import org.quorate.text.Names;
 final class Dom12StorageUseIsKnown implements Rule {
 
     private static final int NAMED = 3;
+    private static final Pattern BLOCK_PROTOCOL = Pattern.compile("(?i)iscsi|fc|fcoe|fibre ?channel|nvme\\S*|sas");
+    private static final Pattern FILE_PROTOCOL = Pattern.compile("(?i)nfs ?v?[\\d.]*|smb|cifs");
 
     @Override
     public String id() {
@@ -97,10 +100,24 @@ final class Dom12StorageUseIsKnown implements Rule {
                     .because(unused.isEmpty() ? "The impact of a storage failure is unknown."
                             : "No resource is linked to %s, so the impact of a storage failure is unknown.".formatted(names(unused)));
             for (SharedStorage storage : storages) {
-                problem = problem.choice(VolumeUse.store(storage, some));
+                List<Primitive> fitting = some.stream().filter(resource -> canHold(storage, resource)).toList();
+                if (!fitting.isEmpty()) {
+                    problem = problem.choice(VolumeUse.store(storage, fitting));
+                }
             }
             return problem;
         }));
+    }
+
+    /// An NFS mount names a server and a path. It cannot be on block storage, and a block device cannot be on a file server.
+    private static boolean canHold(SharedStorage storage, Primitive resource) {
+        Optional<String> device = resource.parameter(VolumeUse.DEVICE);
+        String protocol = storage.protocol().orElse("").strip();
+        if (device.isEmpty()) {
+            return true;
+        }
+        boolean isNfsMount = !device.get().startsWith("/") && device.get().contains(":/");
+        return !(isNfsMount ? BLOCK_PROTOCOL : FILE_PROTOCOL).matcher(protocol).matches();
     }
 
     private static String names(List<? extends Element> elements) {

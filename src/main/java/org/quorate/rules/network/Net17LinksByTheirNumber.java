@@ -44,8 +44,9 @@ final class Net17LinksByTheirNumber implements Rule {
     public Optional<String> missing(Facts facts) {
         Cluster cluster = facts.topology().cluster();
         boolean isOpen = cluster.corosync().transport().isEmpty() && facts.software().isCorosync2Guessed();
-        return Stream.concat(numbers(cluster.corosync()), mode(facts, cluster.corosync())).filter(_ -> isOpen).findAny()
-                .map(_ -> "corosync.conf has corosync 2 options, and the version is unknown. For corosync 3, set transport=knet.");
+        return Stream.concat(numbers(cluster.corosync()), mode(facts, cluster.corosync())).filter(_ -> isOpen).findFirst()
+                .map(problem -> "%s %s The version is unknown. For corosync 3, set transport=knet.".formatted(problem.message(),
+                        String.join(" ", problem.because())));
     }
 
     private static Stream<Problem> mode(Facts facts, Corosync corosync) {

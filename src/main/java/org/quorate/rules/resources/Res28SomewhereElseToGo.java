@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
@@ -35,6 +36,11 @@ final class Res28SomewhereElseToGo implements Rule {
     @Override
     public Coverage coverage() {
         return Coverage.WARNINGS;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ONE_PLACE);
     }
 
     @Override

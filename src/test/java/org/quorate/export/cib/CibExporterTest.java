@@ -97,7 +97,8 @@ class CibExporterTest {
                 Optional.empty()))));
         ExportResult result = export(design(fence), ExportOptions.DEFAULT);
         assertThat(result.text()).contains("value=\"QUORATE-SECRET(fence-password)\"");
-        assertThat(result.leftOut()).containsExactly(LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of fence-password."));
+        assertThat(result.leftOut()).containsExactly(new LeftOut(Optional.empty(),
+                "Secrets became placeholders. Replace QUORATE-SECRET(NAME) with the value of fence-password.", false));
         assertThat(export(design(fence), ExportOptions.DEFAULT.withSection("constraints")).leftOut()).isEmpty();
     }
 

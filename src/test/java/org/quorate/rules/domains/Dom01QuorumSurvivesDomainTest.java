@@ -39,7 +39,7 @@ class Dom01QuorumSurvivesDomainTest {
     @Test
     void theSwitchOfAllLinks() {
         RuleVerdict.of(rule, Designs.cluster().hosts(3).network("ring", Network.Purpose.CLUSTER).switches("sw1", "ring").link(0, "ring"))
-                .finds(on("sw1").stating("1", "2"));
+                .finds(on("sw1").ofCase("network").stating("1", "2"));
     }
 
     @Test

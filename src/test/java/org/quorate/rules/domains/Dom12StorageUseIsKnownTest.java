@@ -1,11 +1,13 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Fix;
 import org.quorate.model.SharedStorage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
@@ -43,5 +45,19 @@ class Dom12StorageUseIsKnownTest {
     void nothingUsesTheStorage() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2).with(SAN)).finds(on("san").ofCase("unused"));
         RuleVerdict.of(rule, Designs.cluster().hosts(2).with(SAN).sbd("/dev/a")).findsNothing();
+    }
+
+    @Test
+    void onlyStorageWithAFittingProtocolIsOffered() {
+        for (String device : List.of("192.0.2.9:/export", "/dev/b")) {
+            Designs design = mounting(device).with(storage("array", "iSCSI")).with(storage("filer", "NFS"));
+
+            assertThat(rule.check(design.facts()).flatMap(problem -> problem.fixes().stream())).map(Fix::label)
+                    .containsExactly("Link fs to " + (device.startsWith("/") ? "array" : "filer"));
+        }
+    }
+
+    private static SharedStorage storage(String name, String protocol) {
+        return new SharedStorage(Designs.id(name), name, Optional.empty(), Optional.of(protocol), List.of(), List.of(), List.of());
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
-import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Elements;
 import org.quorate.rules.Cause;
 import org.quorate.rules.FindingEntry;
@@ -76,8 +75,9 @@ enum Grouping {
         if (entry.hasOneFix()) {
             return story(entry.causes().getFirst());
         }
-        return entry.commonCause().orElseGet(() -> Judged.sentence(entry.finding()) + ". "
-                + new SimilarFindings(entry.causes().stream().map(Cause::finding).toList()).others(elements).orElseThrow());
+        String others = entry.folded(elements).getFirst().others(elements)
+                .orElse(Count.of(entry.findings().size() - 1, "related finding"));
+        return entry.commonCause().orElse(Judged.sentence(entry.finding()) + ". " + others);
     }
 
     /// `fence-shop4 names shop04, which is no node. The fix also resolves 2 other findings`. Those stand below it: a message may be
