@@ -162,7 +162,7 @@ class ArchitectureTest {
             entry("jakarta.xml.bind", List.of("cib")),
             entry("com.fasterxml.jackson", List.of("agents", "cli", "cli.output", "designfile", "importing.pcs")),
             entry("org.yaml.snakeyaml", List.of("designfile.yaml", "importing.ansible")),
-            entry("org.jgrapht", List.of("analysis", "rules.resources", "simulate.goal.search", "simulate.schedule")),
+            entry("org.jgrapht", List.of("analysis", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
             entry("org.eclipse.elk", List.of("layout", "layout.services")),
             entry("org.eclipse.emf", List.of("layout", "layout.services")),
             entry("com.google.common", List.of("address", "export.pcs", "importing.source", "report")),

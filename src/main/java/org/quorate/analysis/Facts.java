@@ -92,7 +92,7 @@ public final class Facts {
         remotes = new Lazy<>(() -> Remote.of(topology, nodes()));
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
         preferences = new Lazy<>(() -> Preferences.of(this));
-        fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
+        fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins(), resources()));
         locations = new Lazy<>(() -> new Locations(nodes(), resources(), preferences()));
         fencePaths = new Lazy<>(() -> new FencePaths(this));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));

@@ -17,11 +17,8 @@ import org.quorate.fencing.FenceTargets;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Group;
 import org.quorate.model.NamePattern;
 import org.quorate.model.Numbers;
-import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
 /// Who can fence whom, by configuration: devices, levels, watchdog.
@@ -71,19 +68,11 @@ public final class Fencing {
         enabled = topology.cluster().property("stonith-enabled").map(value -> !CibBoolean.isFalse(value)).orElse(true);
     }
 
-    static Fencing of(Topology topology, ClusterSoftware software, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
-        Map<String, String> groupRoles = new HashMap<>();
-        topology.all(Group.class).forEach(group -> NvSet.text(group.metaAttributes(), TARGET_ROLE)
-                .ifPresent(role -> group.members().forEach(member -> groupRoles.putIfAbsent(member, role))));
-        List<FenceDevice> devices = topology.fenceDevices()
-                .map(device -> FenceDevice.of(device, role(device, groupRoles, topology), agents.describe(device.agent()))).toList();
+    static Fencing of(Topology topology, ClusterSoftware software, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins,
+            Resources resources) {
+        List<FenceDevice> devices = topology.fenceDevices().map(device -> FenceDevice.of(device,
+                resources.inherited(device, TARGET_ROLE, topology.cluster().resourceDefaults()), agents.describe(device.agent()))).toList();
         return new Fencing(topology, software, nodes, sbd, devices, origins.hasDevices(topology.cluster()));
-    }
-
-    /// the `target-role` that counts: its own, that of what it is in, the default for all resources
-    private static Optional<String> role(Primitive device, Map<String, String> groupRoles, Topology topology) {
-        return device.meta(TARGET_ROLE).or(() -> Optional.ofNullable(groupRoles.get(device.name())))
-                .or(() -> NvSet.text(topology.cluster().resourceDefaults(), TARGET_ROLE));
     }
 
     /// Whether the devices are known at all: a corosync.conf names none.

@@ -1,7 +1,6 @@
 package org.quorate.app;
 
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,12 +18,11 @@ import org.quorate.app.welcome.Sample;
 import org.quorate.app.widget.control.Typing;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;
-import org.quorate.model.edit.Edit;
 
 /// Manages the files of a window: opening, saving, autosave, recovery, changes on disk, and the start page that lists recent files.
 final class WindowFiles implements FileCommands.Watcher {
 
-    private static final String TIMES_OFFER = "recorded-times";
+    private static final String IMPORT_NOTE = "import-note";
 
     private final Stage stage;
     private final Program program;
@@ -124,7 +122,7 @@ final class WindowFiles implements FileCommands.Watcher {
     /// Shows another design whole, with nothing selected.
     void designSwitched() {
         work.selection().clear();
-        parts.notices().close(TIMES_OFFER);
+        parts.notices().close(IMPORT_NOTE);
         parts.area().showNewDesign();
     }
 
@@ -204,10 +202,7 @@ final class WindowFiles implements FileCommands.Watcher {
     }
 
     @Override
-    public void offerTimes(String text, Edit edit) {
-        Map<String, Runnable> answers = new LinkedHashMap<>();
-        answers.put("Use as typical times", () -> work.session().commit(edit));
-        answers.put("Ignore", () -> {});
-        parts.notices().offer(TIMES_OFFER, text, answers);
+    public void offer(String text, Map<String, Runnable> answers) {
+        parts.notices().offer(IMPORT_NOTE, text, answers);
     }
 }

@@ -219,6 +219,7 @@ final class ExportCommand implements Callable<Integer> {
         files.export(file, result.text(), format.equals(PCS) || format.equals(HostsExporter.FORMAT));
         if (format.equals(PCS) && PcsExporter.isGuarded(options)) {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
+            streams.notes().println("  The runner is the generic part of the script. Review it once for each checksum.");
         }
         if (runnerFile != null) {
             runnerFile.adviceFor(file).ifPresent(advice -> streams.notes().println("info: " + Terminal.line(advice)));

@@ -21,6 +21,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.CableChanges;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.text.Abbreviations;
 
 /// Marks differences from an earlier design: a sign on each changed object, and removed objects in grey at their old position.
 ///
@@ -84,7 +85,10 @@ record DiffMarks(Map<BoxId, Difference> signs, CableChanges cables, Optional<Dra
         pen.fill(0, 0, pen.width(), pen.height(), Token.FAILED);
         pen.dashedFrame(Token.DIM, FRAME_PX);
         double baseline = Math.min(pen.height() / 2 + 4, view.isFull() ? 21 : 16);
-        double x = pen.text(8, baseline, name, Font.text(view.isFull() ? 12.5 : 11.5, Weight.SEMI_BOLD), Token.FAILED_INK, pen.width() - 4);
+        Font font = Font.text(view.isFull() ? 12.5 : 11.5, Weight.SEMI_BOLD);
+        String shown = new Abbreviations(gone.values().stream().flatMap(Optional::stream).toList())
+                .of(name, text -> pen.textWidth(text, font) <= pen.width() - 12).orElse("");
+        double x = pen.whole(8, baseline, shown, font, Token.FAILED_INK, pen.width());
         pen.whole(x + 6, baseline, "was here", Font.text(10.5, Weight.REGULAR), Token.FAILED_INK, pen.width() - 4);
         return new Group(placed.id(), name + " was here", Group.Layer.ELEMENTS, placed.bounds(), pen.shapes());
     }

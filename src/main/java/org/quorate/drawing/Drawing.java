@@ -13,7 +13,6 @@ import org.quorate.drawing.link.LinkLook;
 import org.quorate.drawing.link.Links;
 import org.quorate.drawing.link.MoveLinks;
 import org.quorate.drawing.link.PathLook;
-import org.quorate.drawing.look.Abbreviations;
 import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.BoxNames;
 import org.quorate.drawing.look.CardPorts;
@@ -58,6 +57,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
+import org.quorate.text.Abbreviations;
 
 /// Draws a scene. Immutable; safe for several threads. A box is drawn in some microseconds, so that a painter can draw the
 /// visible ones when the zoom changes and keep them while it stays.
@@ -117,12 +117,12 @@ public final class Drawing {
         machines = new MachineLook(scene, directory, names, crowns, prospect);
         services = new ServiceLook(scene, directory, names, crowns);
         containers = new ContainerLook(scene, directory, names);
-        pdus = new PduLook(scene, directory);
+        pdus = new PduLook(scene, directory, names);
         networks = new NetworkLook(scene, directory.colours(), names);
         CableStates states = CableStates.of(scene.topology(), prospect.now().down(), traces.cables());
         ports = new CardPorts(directory.colours(), states);
         equipment = new EquipmentLook(scene, names);
-        strips = new StripLook(scene);
+        strips = new StripLook(scene, directory);
         notes = new NoteLook(scene);
         compact = new CompactLook(scene, directory, names, crowns, prospect.hasShields());
         moved = new MovedLook(scene, directory, names, prospect.now());

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.drawing.look.Abbreviations;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.Summary;
@@ -14,6 +13,7 @@ import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.text.Abbreviations;
 
 /// The boxes that a reader of a display list can identify.
 ///

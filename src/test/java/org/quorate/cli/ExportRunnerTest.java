@@ -32,7 +32,7 @@ class ExportRunnerTest {
         Outcome outcome = export("--format pcs --build cib --runner @runner.bash -o @shop.sh");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.err()).contains("runner: SHA-256 " + Runner.checksum()).doesNotContain("Copy ");
+        assertThat(outcome.err()).contains("runner: SHA-256 " + Runner.checksum(), "generic part of the script").doesNotContain("Copy ");
         assertThat(folder.resolve("runner.bash")).hasDigest("SHA-256", Runner.checksum());
         assertThat(folder.resolve("runner.bash.bak")).doesNotExist();
         assertThat(folder.resolve("shop.sh")).isExecutable().content().contains("RUNNER=runner.bash\n", "new_cib ")

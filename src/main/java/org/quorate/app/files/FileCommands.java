@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.quorate.analysis.MissingFiles;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
@@ -16,10 +16,8 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
-import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
-import org.quorate.model.edit.Edit;
 import org.quorate.platform.DesignNames;
 import org.quorate.platform.OperatingSystem;
 
@@ -28,7 +26,6 @@ public final class FileCommands {
 
     private static final String SAVE = "Save";
     private static final String DO_NOT_SAVE = "Do not save";
-    private static final String IMPORT_BOTH = "Import both";
     private static final String RESTORE = "Restore";
     private static final String COMPARE = "Compare";
     private static final String MERGE = "Merge";
@@ -77,8 +74,8 @@ public final class FileCommands {
         /// A design file was opened.
         void opened();
 
-        /// An imported cluster status has times that the design lacks.
-        void offerTimes(String text, Edit edit);
+        /// Shows the note about an import. It stays until one of its buttons is pressed.
+        void offer(String text, Map<String, Runnable> answers);
 
         /// The user wants to see what differs between the design and its file.
         void compare();
@@ -133,8 +130,10 @@ public final class FileCommands {
 
     /// Opens a design, or imports the files of a cluster. What cannot be used is told, and the present design stays.
     public void open(List<Path> files) {
-        if (mayLeave()) {
-            read(files, () -> { });
+        if (FileReading.mayBeCluster(files)) {
+            read(files, OpenDesign.REPLACE, () -> { });
+        } else if (mayLeave()) {
+            read(files, OpenDesign.RELEASED, () -> { });
         }
     }
 
@@ -142,7 +141,7 @@ public final class FileCommands {
     ///
     /// @param then runs once they are open or refused
     public void open(List<Path> files, Runnable then) {
-        read(files, then);
+        read(files, OpenDesign.RELEASED, then);
     }
 
     /// Asks where a file is now that is not there any more, and opens it.
@@ -168,7 +167,7 @@ public final class FileCommands {
         if (!watcher.mayDropCut()) {
             return false;
         }
-        if (!session.isUnsaved() || watcher.keeps()) {
+        if (!wouldLoseChanges()) {
             return true;
         }
         String heading = store.isGone() ? "Save this design? " + store.name() + " no longer exists on disk."
@@ -178,6 +177,10 @@ public final class FileCommands {
             case DO_NOT_SAVE -> true;
             default -> false;
         };
+    }
+
+    boolean wouldLoseChanges() {
+        return session.isUnsaved() && !watcher.keeps();
     }
 
     /// Reads the file again. Nobody is asked to give up edits for a file that cannot be read.
@@ -215,8 +218,8 @@ public final class FileCommands {
         });
     }
 
-    private void read(List<Path> files, Runnable then) {
-        if (watcher.takes(files.getFirst())) {
+    void read(List<Path> files, OpenDesign present, Runnable then) {
+        if (present == OpenDesign.RELEASED && watcher.takes(files.getFirst())) {
             return;
         }
         String name = files.getFirst().getFileName().toString();
@@ -230,31 +233,29 @@ public final class FileCommands {
             then.run();
         };
         tasks.run("Opening " + name, progress -> FileReading.read(files), read -> {
-            Optional<Path> beside = FileReading.corosyncBeside(files, read);
-            if (beside.isPresent() && dialogs.choose("Also import the corosync.conf next to " + name + "?",
-                    "corosync.conf specifies the Corosync links and quorum votes. A CIB does not contain them.", List.of(IMPORT_BOTH, "Import only " + name)).equals(IMPORT_BOTH)) {
-                read(Stream.concat(files.stream(), beside.stream()).toList(), then);
-                return;
+            if (read.found().isPresent()) {
+                imports.place(name, read.found().get(), FileReading.withCorosyncBeside(files, read), present, then, notOpened);
+            } else if (present == OpenDesign.RELEASED) {
+                show(name, read);
+                then.run();
+            } else if (mayLeave()) {
+                // saving may have changed this very file
+                read(files, OpenDesign.RELEASED, then);
+            } else {
+                notOpened.run();
             }
-            show(name, read);
-            then.run();
         }, failure -> {
             refused(files.getFirst(), failure);
             notOpened.run();
         }).onUserCancel(notOpened);
     }
 
-    void show(String name, Opened read) {
+    private void show(String name, Opened read) {
         store.open(read);
         read.path().ifPresent(watcher::used);
         read.path().ifPresent(_ -> watcher.opened());
-        read.found().ifPresent(found -> offerTimes(found, read.design()));
-        String unknown = read.found().isPresent() ? String.join("\n", MissingFiles.of(session.facts())) : "";
         if (!read.remarks().isEmpty()) {
-            dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " was opened with warnings.",
-                    (unknown + "\n\n" + FileProblems.list(read.remarks())).strip());
-        } else if (!unknown.isEmpty()) {
-            watcher.say(unknown);
+            dialogs.tell(name + " was opened with warnings.", FileProblems.list(read.remarks()));
         }
     }
 
@@ -269,11 +270,6 @@ public final class FileCommands {
             }
             then.run();
         });
-    }
-
-    void offerTimes(Found found, Design design) {
-        RecordedTimes times = new RecordedTimes(found.status());
-        times.offer(design).ifPresent(text -> watcher.offerTimes(text, times.edit()));
     }
 
     void refused(String name, Exception failure) {
@@ -351,7 +347,7 @@ public final class FileCommands {
             watcher.compare();
         }
         if (verb.equals(RELOAD)) {
-            read(List.of(file), () -> { });
+            read(List.of(file), OpenDesign.RELEASED, () -> { });
         }
         return verb.equals(SAVE_AS) ? saveAs() : verb.equals(KEEP_MY_VERSION) && write(file);
     }

@@ -44,10 +44,16 @@ public final class FileReading {
         return files.size() == 1 && isDesign(first) ? Opened.read(first) : Opened.imported(cluster(files));
     }
 
-    /// The corosync.conf in the folder of a cluster's files, if they lack one.
-    static Optional<Path> corosyncBeside(List<Path> files, Opened read) {
+    /// Whether the names suggest a cluster's files. Only reading them tells for sure.
+    static boolean mayBeCluster(List<Path> files) {
+        return files.size() > 1 || !DesignNames.matches(String.valueOf(files.getFirst().getFileName())) && !isTable(files);
+    }
+
+    /// A cluster's files with the corosync.conf in their folder, if they lack one.
+    static Optional<List<Path>> withCorosyncBeside(List<Path> files, Opened read) {
         return read.found().filter(found -> found.last().hasCib() && !found.last().hasCorosync())
-                .map(_ -> files.getFirst().resolveSibling("corosync.conf")).filter(file -> Files.isRegularFile(file) && !files.contains(file));
+                .map(_ -> files.getFirst().resolveSibling("corosync.conf")).filter(file -> Files.isRegularFile(file) && !files.contains(file))
+                .map(file -> Stream.concat(files.stream(), Stream.of(file)).toList());
     }
 
     /// Whether the files are one host table. Only a file that is named like a table is read for that.

@@ -6,15 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import javafx.application.Platform;
+import org.quorate.analysis.MissingFiles;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.files.ImportQuestions.Answers;
+import org.quorate.app.files.ImportQuestions.Way;
 import org.quorate.app.task.Tasks;
 import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Merged;
+import org.quorate.importing.RecordedTimes;
 import org.quorate.importing.source.PastedCommands;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.importing.source.Source;
@@ -38,6 +44,7 @@ public final class ImportCommands {
     private final RunningCluster running;
     private final CsvImport spreadsheets;
     private final FileCommands.Watcher watcher;
+    private final ImportNote note;
     private BooleanSupplier mayMerge = () -> true;
 
     ImportCommands(FileCommands commands, DesignSession session, DesignStore store, Dialogs dialogs, Tasks tasks, RunningCluster running,
@@ -50,6 +57,7 @@ public final class ImportCommands {
         this.running = running;
         this.spreadsheets = spreadsheets;
         this.watcher = watcher;
+        note = new ImportNote(session, dialogs, watcher);
     }
 
     void bind(Actions actions) {
@@ -70,11 +78,7 @@ public final class ImportCommands {
     private void importRunning(String node) {
         String name = RunningCluster.named(node);
         tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))),
-                imported -> place(node, Found.on(name, imported)), failure -> commands.refused(node, failure));
-    }
-
-    private void place(String node, Found found) {
-        place(node, () -> openImported(node, found), () -> merge(node, found));
+                imported -> place(node, Found.on(name, imported), OpenDesign.REPLACE_OR_MERGE), failure -> commands.refused(node, failure));
     }
 
     /// Imports a cluster that is pasted into an empty window, as if the text were a file.
@@ -91,7 +95,7 @@ public final class ImportCommands {
             if (isCommands && imported.design().topology().all(ClusterNode.class).findAny().isEmpty()) {
                 otherwise.run();
             } else {
-                openImported(PASTED, Found.on(FileReading.PASTED, imported));
+                place(PASTED, Found.on(FileReading.PASTED, imported), OpenDesign.REPLACE);
             }
         }, failure -> {
             if (isCommands) {
@@ -102,32 +106,58 @@ public final class ImportCommands {
         });
     }
 
-    private void openImported(String name, Found found) {
-        if (commands.mayLeave()) {
-            commands.show(name, Opened.imported(found));
-        }
+    private void place(String name, Found found, OpenDesign present) {
+        place(name, found, Optional.empty(), present, () -> {}, () -> {});
     }
 
-    /// Asks whether to open or merge the cluster, if a design is open.
-    private void place(String name, Runnable open, Runnable merge) {
-        String own = "Open as new design";
-        String into = "Merge into this design";
-        String verb = commands.isEmpty() || !mayMerge.getAsBoolean() ? own
-                : dialogs.choose("How do you want to import the cluster from " + name + "?",
-                        "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
-                        List.of(own, into, "Cancel"));
-        if (verb.equals(into)) {
-            merge.run();
-        } else if (verb.equals(own)) {
-            open.run();
+    /// Asks the questions about a cluster that was read, and opens or merges it.
+    ///
+    /// @param withCorosync its files together with a corosync.conf that the user has not chosen
+    void place(String name, Found found, Optional<List<Path>> withCorosync, OpenDesign present, Runnable placed, Runnable notPlaced) {
+        boolean offersMerge = present == OpenDesign.REPLACE_OR_MERGE && !commands.isEmpty() && mayMerge.getAsBoolean();
+        Optional<String> unsaved = Optional.of(store.path().isPresent() ? store.name() : "the open design")
+                .filter(_ -> present != OpenDesign.RELEASED && commands.wouldLoseChanges());
+        Optional<String> times = new RecordedTimes(found.status()).offer(found.design());
+        Answers answers = new ImportQuestions(name, withCorosync.isPresent(), offersMerge, unsaved, times).ask(dialogs);
+        boolean continues = switch (answers.way()) {
+            case OPEN -> present == OpenDesign.RELEASED || watcher.mayDropCut();
+            case SAVE_AND_OPEN -> watcher.mayDropCut() && commands.save();
+            case MERGE -> true;
+            case CANCEL -> false;
+        };
+        if (!continues) {
+            notPlaced.run();
+            return;
         }
+        Consumer<Found> take = cluster -> {
+            if (answers.way() == Way.MERGE) {
+                merge(name, cluster, answers.usesTimes());
+            } else {
+                open(name, cluster, answers.usesTimes());
+            }
+            placed.run();
+        };
+        if (!answers.withCorosync()) {
+            take.accept(found);
+            return;
+        }
+        tasks.run("Reading corosync.conf", _ -> FileReading.cluster(withCorosync.orElseThrow()), take, failure -> {
+            commands.refused(name, failure);
+            notPlaced.run();
+        }).onUserCancel(notPlaced);
+    }
+
+    private void open(String name, Found found, Optional<Boolean> usesTimes) {
+        Opened opened = Opened.imported(found);
+        store.open(opened);
+        note.show(found.names().size() > 1 ? "The cluster" : name, found, opened.remarks(), MissingFiles.of(session.facts()), usesTimes);
     }
 
     /// A spreadsheet adds its hosts to the open design; for a cluster, the user decides.
     private void importFiles(List<Path> files) {
         Path first = files.getFirst();
         if (!FileReading.containsTable(files)) {
-            place(String.valueOf(first.getFileName()), () -> commands.open(files), () -> importInto(files));
+            commands.read(files, OpenDesign.REPLACE_OR_MERGE, () -> {});
         } else if (mayMerge.getAsBoolean() && (!session.design().equals(Design.EMPTY) || store.path().isPresent())) {
             spreadsheets.merge(first);
         } else if (commands.mayLeave()) {
@@ -141,36 +171,37 @@ public final class ImportCommands {
             spreadsheets.merge(files.getFirst());
         } else {
             String name = files.getFirst().getFileName().toString();
-            tasks.run("Reading " + name, progress -> FileReading.cluster(files), found -> merge(name, found),
+            tasks.run("Reading " + name, progress -> FileReading.cluster(files), found -> merge(name, found, Optional.empty()),
                     failure -> commands.refused(name, failure));
         }
     }
 
     /// Compares in the background, and again if the design was edited meanwhile.
-    private void merge(String name, Found found) {
+    private void merge(String name, Found found, Optional<Boolean> usesTimes) {
         Design present = session.design();
         tasks.run("Comparing with " + name, progress -> found.into(present), merged -> {
             if (session.design() == present) {
-                offer(name, found, merged);
+                offer(name, found, merged, usesTimes);
             } else {
-                merge(name, found);
+                merge(name, found, usesTimes);
             }
         }, failure -> commands.refused(name, failure));
     }
 
-    private void offer(String name, Found found, Merged merged) {
+    private void offer(String name, Found found, Merged merged, Optional<Boolean> usesTimes) {
         Imported imported = found.last();
         List<String> lines = new ArrayList<>(merged.changes());
         imported.problems().forEach(problem -> lines.add(problem.toString()));
         if (merged.changes().isEmpty()) {
             store.find(found);
-            commands.offerTimes(found, merged.design());
+            note.show(name, found, List.of(), List.of(), usesTimes);
             dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
             return;
         }
         watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> {
             store.find(found);
-            commands.offerTimes(found, merged.design());
+            // the design changes only after this
+            Platform.runLater(() -> note.show(name, found, List.of(), List.of(), usesTimes));
         });
     }
 }

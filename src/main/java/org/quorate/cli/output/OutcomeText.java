@@ -122,6 +122,7 @@ public final class OutcomeText {
         destroyedVms(outcome);
         impact.neverRunning().filter(_ -> past.isEmpty()).ifPresent(text -> Caveats.warn(out, text));
         warnings.run();
+        impact.disabled().filter(_ -> past.isEmpty()).ifPresent(out::line);
         if (impact.isRecovered() || out.isVerbose()) {
             impact.lostRedundancy().forEach(out::line);
         }

@@ -38,6 +38,7 @@ public final class RollingReport {
         update.steps().stream().filter(step -> !step.unfenceable().isEmpty()).forEach(step -> Caveats.warn(out,
                 "While %s is out of service, %s cannot be fenced.".formatted(step.node().name(), Names.listed(step.unfenceable(), NAMED))));
         Services.of(whatIf.facts()).neverRunning(whatIf.running()).ifPresent(text -> Caveats.warn(out, text));
+        Services.of(whatIf.facts()).disabledIn(whatIf.running()).ifPresent(out::line);
         caveats.printWarnings(out);
         TextTable table = new TextTable("STEP", "NODE", "QUORUM", "RESOURCES").firstColumnRight();
         int number = 1;

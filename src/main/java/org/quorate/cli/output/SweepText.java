@@ -83,6 +83,7 @@ final class SweepText {
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
         }
         warnings.forEach(text -> Caveats.warn(out, text));
+        Services.of(facts).disabledIn(whatIf.running()).ifPresent(out::line);
         assumptions.forEach(text -> Caveats.assume(out, text));
         caveats.printWarnings(out);
         out.paragraph();

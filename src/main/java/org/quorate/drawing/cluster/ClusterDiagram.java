@@ -30,6 +30,7 @@ import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.playback.FencingProgress;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.text.Abbreviations;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -45,6 +46,7 @@ public final class ClusterDiagram implements LaidOut {
     private final Optional<DeviceCard> device;
     private final Map<String, Shield> shields = new HashMap<>();
     private final Rect bounds;
+    private final Abbreviations names;
 
     /// @param step the what-if step; empty for normal operation
     public ClusterDiagram(Facts facts, List<Finding> findings, ClusterChoices choices, Optional<Snapshot> step) {
@@ -56,6 +58,7 @@ public final class ClusterDiagram implements LaidOut {
         Optional<Outage> outage = step.map(now -> now.outcome().after().outage(now.facts()));
         List<CorosyncLink> corosync = CorosyncLink.of(facts, outage);
         layout = ClusterLayout.of(ClusterOutline.of(facts, nodes, choices), corosync.size(), boxWidth(facts, nodes));
+        names = new Abbreviations(nodes.stream().map(ShownNode::name).toList());
         links = new LinkLines(corosync, layout);
         device = DeviceCard.of(facts, layout, links, outage);
         facts.fencingMatrix().rows().forEach(row -> shields.putIfAbsent(row.node().name(), Shield.of(row, facts)));
@@ -63,6 +66,10 @@ public final class ClusterDiagram implements LaidOut {
                 (_, shield) -> shield.at(FencingProgress.of(now, target), target.progress() == Snapshot.Progress.SETTLED))));
         bounds = Stream.concat(layout.bands().stream(), device.stream().map(card -> card.bounds().grown(2)))
                 .reduce(new Rect(0, 0, links.right() + 2, 0), Rect::union);
+    }
+
+    Abbreviations names() {
+        return names;
     }
 
     /// Small clusters have room for wider boxes.

@@ -52,7 +52,7 @@ final class NodeLook {
     Group draw(boolean selected, boolean related) {
         if (box.isOutline()) {
             sketch.dashedFrame(at, Token.FAINT);
-            sketch.text(at.x() + 9, at.centerY() + 4, title(), Sketch.TEXT, Token.MUTED, at.right() - 4);
+            sketch.name(at.x() + 9, at.centerY() + 4, title(), diagram.names(), Sketch.TEXT, Token.MUTED, at.right() - 4);
         } else {
             ground(selected, related);
             if (box.kind() == Node.Kind.GUEST) {
@@ -103,7 +103,8 @@ final class NodeLook {
         if (box.isFold()) {
             sketch.icon(at.x() + 2, at.centerY() - 7, 14, icon(), Token.GUEST);
         }
-        sketch.text(at.x() + (box.isFold() ? 17 : 9), at.centerY() + 4, title(), Sketch.TEXT, Token.INK, at.right() - 20);
+        sketch.name(at.x() + (box.isFold() ? 17 : 9), at.centerY() + 4, title(), diagram.names(), Sketch.TEXT, Token.INK,
+                at.right() - 20);
         boolean normal = activity == NodeActivity.NORMAL;
         sketch.icon(at.right() - 19, at.centerY() - 7, 14, normal ? shield.state().icon : NodeSigns.icon(activity),
                 normal ? shield.state().ink : NodeSigns.ink(activity));
@@ -117,7 +118,7 @@ final class NodeLook {
         Optional<Integer> votes = member ? diagram.votes(box.first()) : Optional.empty();
         double end = !member ? at.right() : NodeSigns.votes(sketch, at.right() - 6, top, votes.map(String::valueOf).orElse("?"),
                 votes.orElse(0) == 0 ? Token.MUTED : Token.MEMBER);
-        sketch.text(at.x() + 28, top + 13, title(), Sketch.NAME, Token.INK, end - 2);
+        sketch.name(at.x() + 28, top + 13, title(), diagram.names(), Sketch.NAME, Token.INK, end - 2);
         fencing(top + (member ? 23 : 19));
         if (activity != NodeActivity.NORMAL) {
             NodeSigns.chip(sketch, at.right() - 10 - NodeSigns.width(activity.label()), at.y() - 10, activity.label(),

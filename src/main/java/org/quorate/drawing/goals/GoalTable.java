@@ -21,6 +21,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.StoppedServices;
+import org.quorate.text.Abbreviations;
 
 /// The texts of a goal matrix in lines and columns, for the window and for pictures.
 ///
@@ -84,6 +85,11 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
 
     private static List<Box> boxes(Collection<Optional<GoalColumn>> columns, Function<GoalColumn, Box> box) {
         return columns.stream().map(column -> column.map(box).orElse(PENDING)).toList();
+    }
+
+    /// Shortens the headings of the lines.
+    public Abbreviations names() {
+        return new Abbreviations(lines.stream().map(line -> line.heading().value()).toList());
     }
 
     /// Returns the index of the first line after the services.

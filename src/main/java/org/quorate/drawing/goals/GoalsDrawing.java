@@ -15,6 +15,7 @@ import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.ClusterRows.Entry;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.text.Abbreviations;
 
 /// Draws the Goals view from top to bottom.
 public final class GoalsDrawing {
@@ -26,6 +27,7 @@ public final class GoalsDrawing {
     private static final double GAP = 6;
 
     private final GoalTable table;
+    private final Abbreviations names;
     private final double nameWidth;
     private final double width;
     private final List<Group> groups = new ArrayList<>();
@@ -33,6 +35,7 @@ public final class GoalsDrawing {
 
     private GoalsDrawing(GoalTable table) {
         this.table = table;
+        names = table.names();
         double widest = table.lines().stream().map(GoalTable.Line::heading)
                 .mapToDouble(name -> Math.max(Sketch.width(name.value(), Sketch.NAME), Sketch.width(name.detail(), Sketch.TEXT)))
                 .max().orElse(0);
@@ -83,7 +86,7 @@ public final class GoalsDrawing {
     }
 
     private void heading(Sketch sketch, double x, double room, Entry text) {
-        sketch.text(x, top + 22, text.value(), Sketch.NAME, Token.INK, x + room - GAP);
+        sketch.name(x, top + 22, text.value(), names, Sketch.NAME, Token.INK, x + room - GAP);
         sketch.text(x, top + 40, text.detail(), Sketch.TEXT, Token.MUTED, x + room - GAP);
     }
 

@@ -10,6 +10,7 @@ import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
+import org.quorate.text.Abbreviations;
 
 /// Writes the names of boxes. A name that does not fit is abbreviated so that it differs from all other boxes of its kind.
 public final class BoxNames {

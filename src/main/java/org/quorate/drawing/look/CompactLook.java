@@ -188,7 +188,7 @@ public final class CompactLook implements Look {
             pen.ground(Token.SERVICE);
         }
         if (placed.kind() == Kind.GROUP || around == Kind.HOST || around == Kind.TRAY) {
-            pen.border(around == Kind.TRAY ? Token.WARNING : Token.SERVICE_LINE);
+            pen.border(around == Kind.TRAY ? directory.unplaced().border(placed.box()) : Token.SERVICE_LINE);
         }
         Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
         icon(ServiceLook.icon(element, scene.facts()), Token.SVC, placed, middle, pen);

@@ -2,6 +2,7 @@ package org.quorate.drawing.look;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.drawing.scene.Directory;
@@ -20,6 +21,8 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
+import org.quorate.simulate.DisabledResources;
+import org.quorate.text.Abbreviations;
 
 /// Shared storage, quorum device, fence devices.
 public final class EquipmentLook implements Look {
@@ -86,8 +89,11 @@ public final class EquipmentLook implements Look {
         }
     }
 
-    private static void volume(Lun lun, List<String> facts, double baseline, double width, Pen pen) {
-        double end = pen.text(14, baseline, lun.name(), VOLUME, Token.INK, width - 8);
+    private void volume(Lun lun, List<String> facts, double baseline, double width, Pen pen) {
+        Predicate<String> fits = text -> pen.textWidth(text, VOLUME) <= width - 22;
+        String name = fits.test(lun.name()) ? lun.name() : new Abbreviations(scene.topology().all(SharedStorage.class)
+                .flatMap(storage -> storage.luns().stream()).map(Lun::name).toList()).shortened(lun.name(), fits);
+        double end = pen.whole(14, baseline, name, VOLUME, Token.INK, width);
         pen.parts(end + 8, baseline, facts, DETAIL, Token.MUTED, width - 8);
     }
 
@@ -144,7 +150,7 @@ public final class EquipmentLook implements Look {
             pen.icon(11, 6, 16, Icon.FENCE_DEVICE, Token.FENCE);
         }
         names.write(placed, left, 18, Font.text(11.5, Weight.SEMI_BOLD), pen.width() - 4, pen);
-        boolean stopped = device.meta("target-role").filter("Stopped"::equalsIgnoreCase).isPresent();
-        pen.whole(left, 33, stopped ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
+        boolean isDisabled = DisabledResources.of(scene.facts()).contains(device);
+        pen.whole(left, 33, isDisabled ? "disabled" : device.agent().type(), Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
     }
 }

@@ -49,7 +49,7 @@ public final class MachineLook implements Look {
         RoleLook look = RoleLook.of(placed.box(), directory);
         look.drawVm(pen);
         if (scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent()) {
-            pen.border(Token.WARNING);
+            pen.border(directory.unplaced().border(placed.box()));
         }
         texts(placed, id, look, pen);
     }

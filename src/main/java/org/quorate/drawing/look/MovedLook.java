@@ -39,8 +39,11 @@ public record MovedLook(Scene scene, Directory directory, BoxNames names, Standi
         if (!pen.view().isFull()) {
             Heading heading = seen.heading(placed);
             double baseline = seen.headingMiddle(placed) + 3.5;
-            double end = pen.text(heading.left(), baseline, heading.name(), heading.font(), ink, pen.width() - Pixels.SLOT);
-            pen.whole(end + Heading.BEFORE_REMARK, baseline, runs ? heading.remark() : "", Heading.REMARK, ink, pen.width() - Pixels.SLOT);
+            double right = pen.width() - Pixels.SLOT;
+            String shown = heading.name().equals(name) ? names.fitted(placed, heading.font(), right - heading.left(), pen).orElse("")
+                    : heading.name();
+            double end = pen.text(heading.left(), baseline, shown, heading.font(), ink, right + 1);
+            pen.whole(end + Heading.BEFORE_REMARK, baseline, runs ? heading.remark() : "", Heading.REMARK, ink, right);
             return;
         }
         double baseline = Math.min(header, Sizes.COMPACT) / 2 + pen.view().text(CAPTION.size()) * 0.36;

@@ -21,10 +21,12 @@ public final class PduLook implements Look {
 
     private final Scene scene;
     private final Directory directory;
+    private final BoxNames names;
 
-    public PduLook(Scene scene, Directory directory) {
+    public PduLook(Scene scene, Directory directory, BoxNames names) {
         this.scene = scene;
         this.directory = directory;
+        this.names = names;
     }
 
     @Override
@@ -43,7 +45,7 @@ public final class PduLook implements Look {
             pen.icon(left - 2, 6, 12, Icon.PLUG, Token.POWER);
             left += 14;
         }
-        double x = pen.text(left, 16, pdu.name(), Font.text(10.5, Weight.SEMI_BOLD), Token.INK, right);
+        double x = names.write(placed, left, 16, Font.text(10.5, Weight.SEMI_BOLD), right, pen);
         List<String> supply = new ArrayList<>(List.of(feed.map(_ -> "feed " + FeedLetter.of(feed).text()).orElse("feed unknown")));
         pdu.amperes().ifPresent(amperes -> supply.add(amperes + " A"));
         pen.parts(x + 8, 16, supply, Font.text(10.5, Weight.REGULAR), Token.MUTED, right);

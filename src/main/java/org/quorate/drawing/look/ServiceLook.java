@@ -1,6 +1,5 @@
 package org.quorate.drawing.look;
 
-import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
@@ -20,7 +19,6 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 
 /// A service: a primitive, a member of a group, an instance of a clone; and the group around its members.
 public final class ServiceLook implements Look {
@@ -124,17 +122,11 @@ public final class ServiceLook implements Look {
     }
 
     private Token border(Placed placed) {
-        return isNowhere(placed) && !isStopped(element(placed)) ? Token.WARNING : Token.SERVICE_LINE;
+        return isNowhere(placed) ? directory.unplaced().border(placed.box()) : Token.SERVICE_LINE;
     }
 
     private Optional<String> note(Placed placed, Pen pen) {
-        return !isNowhere(placed) ? Optional.of("promoted").filter(_ -> crowns.isOn(placed, pen.view())) : Optional.of(isStopped(element(placed)) ? "stopped" : "no node");
-    }
-
-    /// Whether somebody wants it not to run.
-    private boolean isStopped(Element element) {
-        return element instanceof Resource resource
-                && scene.facts().resources().inherited(resource, "target-role", List.of()).filter("Stopped"::equalsIgnoreCase).isPresent();
+        return !isNowhere(placed) ? Optional.of("promoted").filter(_ -> crowns.isOn(placed, pen.view())) : Optional.of(directory.unplaced().note(placed.box()));
     }
 
     /// The agent without its provider; what is no OCF agent is told by its standard.

@@ -1,7 +1,9 @@
 package org.quorate.drawing.look;
 
 import java.util.List;
+import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.Unplaced;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
 import org.quorate.drawing.shape.Icon;
@@ -15,15 +17,19 @@ import org.quorate.layout.Placed;
 public final class StripLook implements Look {
 
     private final Scene scene;
+    private final Unplaced unplaced;
 
-    public StripLook(Scene scene) {
+    public StripLook(Scene scene, Directory directory) {
+        unplaced = directory.unplaced();
         this.scene = scene;
     }
 
     @Override
     public void draw(Placed placed, Pen pen) {
         if (placed.kind() == Box.Kind.TRAY) {
-            heading("Not placed", "resources that the cluster would not start on any node", Icon.REFUSED, Token.WARNING, 13, pen);
+            boolean isIntended = unplaced.hasOnlyDisabled(placed.box());
+            heading(unplaced.heading(placed.box()), unplaced.remark(placed.box()), isIntended ? Icon.STOPPED : Icon.REFUSED,
+                    isIntended ? Token.MUTED : Token.WARNING, 13, pen);
         } else if (placed.id().part().startsWith("together")) {
             frame(placed, pen);
         } else if (placed.parent().equals(BoxId.ROOT)) {

@@ -138,7 +138,7 @@ final class Cards {
             case PDU -> row(name, Heading.DETAIL, "");
             case NETWORK -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, 2, Pixels.ROW - 1);
             case SWITCH, SITE_LINK, FENCE_DEVICE -> new Heading(name, Heading.NAME, "", BESIDE_NAME, BESIDE_NAME, Pixels.ROW + 1);
-            case TRAY -> new Heading("Not placed", Heading.NAME, counted(box), 0, Pixels.SLOT, Pixels.TITLE);
+            case TRAY -> new Heading(directory.unplaced().heading(box.box()), Heading.NAME, counted(box), 0, Pixels.SLOT, Pixels.TITLE);
             case FENCE_STRIP -> fenceDevices(box);
             case ROOT, NOTE -> new Heading("", Heading.NAME, "", BESIDE_NAME, BEFORE_NAME, Pixels.HOST_HEADER);
         };

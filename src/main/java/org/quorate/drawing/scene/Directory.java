@@ -160,6 +160,10 @@ public final class Directory {
         return Optional.ofNullable(makers.get(machine)).or(() -> topology.find(machine, Primitive.class));
     }
 
+    public Unplaced unplaced() {
+        return new Unplaced(facts, this);
+    }
+
     /// In a comparison, the removed ones count too.
     long fenceDeviceCount() {
         return facts.fencing().devices().size()

@@ -62,7 +62,11 @@ record BoxContent(String name, Icon icon, String subtitle, Optional<Group> group
         return switch (resource) {
             case Primitive _ -> inside;
             case Group group -> "Group · " + Count.of(group.members().size(), "member");
-            case Clone clone -> (clone.isPromotable() ? "Promotable clone · " : "Clone · ") + inside;
+            case Clone clone -> {
+                String kind = clone.isPromotable() ? "Promotable clone · " : "Clone · ";
+                boolean isTooLong = primitives.size() > 1 && PADDING + Sketch.width(kind + inside, Sketch.TEXT) > SUBTITLE_WIDTH;
+                yield kind + (isTooLong ? Count.of(primitives.size(), "member") : inside);
+            }
             case Bundle bundle -> "Bundle · " + Count.of(bundle.replicas(), "replica");
         };
     }

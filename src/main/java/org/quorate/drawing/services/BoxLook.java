@@ -20,9 +20,11 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Vertex;
+import org.quorate.model.Resource;
+import org.quorate.text.Abbreviations;
 
 /// Draws one box.
-record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, List<Finding> findings) {
+record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, List<Finding> findings, Abbreviations names) {
 
     private static final double RADIUS = 4;
     private static final double CHIP_GAP = 4;
@@ -37,9 +39,9 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
         for (int i = 0; i < chips.size(); i++) {
             int rest = chips.size() - i - 1;
             double room = right - x - (rest == 0 ? 0 : more(rest).width() + CHIP_GAP);
-            boolean fits = i == 0 || chips.get(i).within(room).text().equals(chips.get(i).brief()) || chips.get(i).width() <= room;
-            Chip chip = fits ? chips.get(i).within(room)
-                    : others(chips.get(i - 1), chips.subList(i, chips.size())).within(bounds.right() - 1 - x);
+            boolean fits = i == 0 || chips.get(i).within(room, names).text().equals(chips.get(i).brief()) || chips.get(i).width() <= room;
+            Chip chip = fits ? chips.get(i).within(room, names)
+                    : others(chips.get(i - 1), chips.subList(i, chips.size())).within(bounds.right() - 1 - x, names);
             placed.put(new Rect(x, bounds.bottom() - 8 - Chip.HEIGHT, chip.width(), Chip.HEIGHT), chip);
             x += chip.width() + CHIP_GAP;
             if (!fits) {
@@ -75,7 +77,7 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
     /// @param members the names of the selected members
     Group draw(boolean selected, boolean related, Set<String> members) {
         Sketch sketch = new Sketch();
-        boolean dimmed = state.condition() == Condition.DIMMED;
+        boolean dimmed = state.condition() == Condition.DIMMED || state.condition() == Condition.DISABLED;
         boolean headed = selected && members.isEmpty();
         frame(sketch, selected, related);
         if (headed) {
@@ -87,8 +89,10 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
         double kind = sketch.textBefore(right, baseline, content.kind(), Sketch.TEXT, headed ? Token.ACCENT_INK : Token.MUTED);
         sketch.icon(bounds.x() + PADDING - 1, baseline - 12.5, 16, content.icon(),
                 headed ? Token.ACCENT_INK : dimmed ? Token.DIM : Token.SVC);
-        sketch.text(bounds.x() + BoxContent.TITLE_INDENT, baseline, content.name(), Sketch.NAME,
-                headed ? Token.ACCENT_INK : dimmed ? Token.MUTED : Token.INK, content.kind().isEmpty() ? kind + 1 : kind - 6);
+        double titleLeft = bounds.x() + BoxContent.TITLE_INDENT;
+        double titleRight = content.kind().isEmpty() ? kind + 1 : kind - 6;
+        sketch.text(titleLeft, baseline, title(titleRight - titleLeft), Sketch.NAME,
+                headed ? Token.ACCENT_INK : dimmed ? Token.MUTED : Token.INK, titleRight);
         double outage = sketch.textBefore(right, bounds.y() + 41, state.outage(), Sketch.HEADING, Token.WARNING)
                 - (state.outage().isEmpty() ? -1 : 6);
         if (content.members().isEmpty()) {
@@ -99,9 +103,21 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
         }
         chips().forEach((place, chip) -> chip.draw(sketch, place.x(), place.y()));
         if (state.condition() != Condition.ROOT_CAUSE || findings.size() > 1) {
-            badge(sketch, bounds.right() - BADGE + 7, bounds.y() - 8, dimmed ? own() : findings);
+            badge(sketch, bounds.right() - BADGE + 7, bounds.y() - 8, state.condition() == Condition.DIMMED ? own() : findings);
         }
         return sketch.group(vertex.key(), description(), Group.Layer.ELEMENTS, bounds.grown(10));
+    }
+
+    /// The title of a fold keeps what follows its first name.
+    private String title(double room) {
+        String whole = content.name();
+        if (Sketch.width(whole, Sketch.NAME) <= room) {
+            return whole;
+        }
+        String first = vertex.resources().stream().map(Resource::name).filter(whole::startsWith)
+                .max(Comparator.comparingInt(String::length)).orElse(whole);
+        String rest = whole.substring(first.length());
+        return Sketch.fitted(first, names, Sketch.NAME, room - Sketch.width(rest, Sketch.NAME) - 1) + rest;
     }
 
     /// The finding of a root cause also names its dependents; they do not repeat it.
@@ -124,6 +140,8 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
         } else if (state.condition() == Condition.DIMMED) {
             sketch.add(new Shape.Fill(bounds, Token.CANVAS));
             sketch.dashedFrame(bounds, Token.DIM);
+        } else if (state.condition() == Condition.DISABLED) {
+            sketch.card(bounds, RADIUS, Token.CANVAS, Token.DIM, 1);
         } else {
             sketch.card(bounds, RADIUS, Token.SERVICE, Token.SERVICE_LINE, 1);
         }
@@ -138,11 +156,13 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
         }
         Token muted = selected ? Token.ACCENT_INK : Token.MUTED;
         if (stopped && state.condition() == Condition.RUNNING) {
-            sketch.icon(bounds.x() + PADDING + 2, row.y() + 1, 14, Icon.STOPPED, selected ? Token.ACCENT_INK : Token.WARNING);
+            sketch.icon(bounds.x() + PADDING + 2, row.y() + 1, 14, Icon.STOPPED,
+                    selected || state.disabled().contains(name) ? muted : Token.WARNING);
         } else {
             sketch.textBefore(bounds.x() + BoxContent.MEMBER_INDENT - 12, row.y() + 12, Integer.toString(index + 1), Sketch.SMALL, muted);
         }
-        sketch.text(bounds.x() + BoxContent.MEMBER_INDENT, row.y() + 12, name, Sketch.TEXT, selected || stopped ? muted : Token.INK, right);
+        sketch.name(bounds.x() + BoxContent.MEMBER_INDENT, row.y() + 12, name, names, Sketch.TEXT,
+                selected || stopped ? muted : Token.INK, right);
     }
 
     /// Draws the sign of the worst finding, if there is one.

@@ -20,6 +20,8 @@ import org.quorate.layout.services.Vertex;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -27,6 +29,8 @@ import org.quorate.text.Count;
 
 /// Summarises the instances of each box as chips.
 final class BoxStates {
+
+    private static final String NEEDS_DISABLED = "Needs disabled";
 
     private final Facts facts;
     private final Map<String, Instance> instances;
@@ -51,30 +55,50 @@ final class BoxStates {
         Set<String> stopped = primitives.stream().filter(name -> ofPrimitive(name).stream().allMatch(each -> each.phase() == Phase.STOPPED))
                 .collect(Collectors.toSet());
         if (all.isEmpty()) {
-            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unknown", Tone.STOPPED)), "", Set.of());
+            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unknown", Tone.STOPPED)), "", Set.of(), Set.of());
         }
         if (all.stream().allMatch(each -> each.phase() == Phase.STOPPED)) {
-            return stopped(first, primitives, stopped);
+            return stopped(box, primitives, stopped);
         }
+        Set<String> off = disabled(stopped);
         List<Chip> chips = new ArrayList<>(box.isFold() ? ofFold(all) : ofResource(all));
-        if (!box.isFold() && !stopped.isEmpty()) {
-            chips.add(Chip.of(stopped.size() + " stopped", Tone.PARTLY_STOPPED));
+        if (!box.isFold() && stopped.size() > off.size()) {
+            chips.add(Chip.of((stopped.size() - off.size()) + " stopped", Tone.PARTLY_STOPPED));
+        }
+        if (!box.isFold() && !off.isEmpty()) {
+            chips.add(Chip.of(off.size() + " disabled", Tone.STOPPED));
         }
         String outage = Stream
                 .concat(all.stream(),
                         box.resources().stream().flatMap(facts.resources()::primitives).flatMap(each -> ofPrimitive(each.name()).stream()))
                 .flatMap(each -> each.outage().stream()).reduce(Downtime::max).map(Downtime::brief).orElse("");
-        return new BoxState(Condition.RUNNING, chips, outage, box.isFold() ? Set.of() : stopped);
+        return new BoxState(Condition.RUNNING, chips, outage, box.isFold() ? Set.of() : stopped, off);
     }
 
-    private BoxState stopped(Resource resource, List<String> primitives, Set<String> stopped) {
+    private Set<String> disabled(Set<String> primitives) {
+        return primitives.stream().filter(DisabledResources.of(facts)::contains).collect(Collectors.toSet());
+    }
+
+    private BoxState stopped(Vertex box, List<String> primitives, Set<String> stopped) {
+        Resource resource = box.resources().getFirst();
         if (unmanaged.contains(resource.name()) || primitives.stream().anyMatch(unmanaged::contains)) {
-            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unmanaged", Tone.STOPPED)), "", Set.of());
+            return new BoxState(Condition.RUNNING, List.of(Chip.of("Unmanaged", Tone.STOPPED)), "", Set.of(), Set.of());
         }
-        return causes.behind(resource.name()).filter(cause -> facts.resources().outermost(cause.resource()).id().equals(resource.id()))
-                .map(cause -> new BoxState(Condition.ROOT_CAUSE,
-                        List.of(Chip.of(cause.disabled().isPresent() ? "Disabled" : "Stopped", Tone.ROOT_CAUSE)), "", stopped))
-                .orElseGet(() -> new BoxState(Condition.DIMMED, List.of(Chip.of("Stopped", Tone.STOPPED)), "", stopped));
+        Set<String> off = disabled(stopped);
+        Optional<RootCause> own =
+                causes.behind(resource.name()).filter(cause -> facts.resources().outermost(cause.resource()).id().equals(resource.id()));
+        if (DisabledResources.of(facts).contains(resource) && own.filter(cause -> !cause.dependents().isEmpty()).isEmpty()) {
+            return new BoxState(Condition.DISABLED, List.of(Chip.of("Disabled", Tone.STOPPED)), "", stopped, off);
+        }
+        if (own.isPresent()) {
+            String text = own.get().disabled().isPresent() ? "Disabled" : "Stopped";
+            return new BoxState(Condition.ROOT_CAUSE, List.of(Chip.of(text, Tone.ROOT_CAUSE)), "", stopped, off);
+        }
+        Chip chip = DisabledResources.of(facts).neededBy(resource.name())
+                .map(needed -> new Chip(box.isFold() ? NEEDS_DISABLED : NEEDS_DISABLED + " " + needed, NEEDS_DISABLED, Tone.STOPPED,
+                        Optional.empty()))
+                .orElse(Chip.of("Stopped", Tone.STOPPED));
+        return new BoxState(Condition.DIMMED, List.of(chip), "", stopped, off);
     }
 
     private List<Instance> ofPrimitive(String name) {

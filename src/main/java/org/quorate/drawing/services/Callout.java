@@ -40,7 +40,11 @@ record Callout(RootCause cause, Rect bounds, Optional<Double> pointer) {
     }
 
     private static String headline(RootCause cause) {
-        return "Root cause: " + cause.headline();
+        return (isIntended(cause) ? "" : "Root cause: ") + cause.headline();
+    }
+
+    private static boolean isIntended(RootCause cause) {
+        return cause.disabled().isPresent() && cause.dependents().isEmpty();
     }
 
     private static double textWidth(RootCause cause) {
@@ -69,7 +73,8 @@ record Callout(RootCause cause, Rect bounds, Optional<Double> pointer) {
         });
         double baseline = bounds.y() + (cause.consequence().isPresent() ? 24 : 34);
         double right = bounds.x() + INDENT + textWidth(cause);
-        sketch.icon(bounds.x() + 13, baseline - 13, 17, Icon.WARNING, Token.WARNING);
+        sketch.icon(bounds.x() + 13, baseline - 13, 17, isIntended(cause) ? Icon.INFO : Icon.WARNING,
+                isIntended(cause) ? Token.MUTED : Token.WARNING);
         sketch.text(bounds.x() + INDENT, baseline, headline(cause), Sketch.NAME, Token.INK, right);
         cause.consequence().ifPresent(text -> sketch.text(bounds.x() + INDENT, baseline + 20, text, Sketch.TEXT, Token.MUTED, right));
         cause.enable().filter(_ -> editable).ifPresent(edit -> {

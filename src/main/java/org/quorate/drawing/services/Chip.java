@@ -5,6 +5,7 @@ import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
+import org.quorate.text.Abbreviations;
 
 /// A label in a box that tells where the resource runs, or why it does not.
 ///
@@ -47,11 +48,17 @@ public record Chip(String text, String brief, Tone tone, Optional<String> node) 
         return Math.ceil(2 * PADDING + (icon().isPresent() ? ICON : 0) + Sketch.width(text, Sketch.SMALL));
     }
 
-    Chip within(double room) {
-        Chip shorter = new Chip(brief, brief, tone, node);
-        return width() <= room ? this
-                : new Chip(Sketch.fitted(brief, Sketch.SMALL, Sketch.width(brief, Sketch.SMALL) + room - shorter.width()), brief, tone,
-                        node);
+    /// @param names shortens the node at the end of the brief text
+    Chip within(double room, Abbreviations names) {
+        if (width() <= room) {
+            return this;
+        }
+        double forText = Sketch.width(brief, Sketch.SMALL) + room - new Chip(brief, brief, tone, node).width();
+        String shown = node.filter(brief::endsWith).map(name -> {
+            String before = brief.substring(0, brief.length() - name.length());
+            return before + Sketch.fitted(name, names, Sketch.SMALL, forText - Sketch.width(before, Sketch.SMALL));
+        }).orElseGet(() -> Sketch.fitted(brief, Sketch.SMALL, forText));
+        return new Chip(shown, brief, tone, node);
     }
 
     void draw(Sketch sketch, double x, double y) {

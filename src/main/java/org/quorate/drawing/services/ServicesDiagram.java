@@ -33,6 +33,7 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.text.Abbreviations;
 
 /// The Services view of a design, laid out, with the state of each box. Immutable.
 public final class ServicesDiagram implements LaidOut {
@@ -98,8 +99,9 @@ public final class ServicesDiagram implements LaidOut {
         layout = ServiceLayout.of(outline, sizes, cache);
         findings = ServiceOutline.findings(facts, outline.graph(), found);
         BoxStates states = new BoxStates(facts, Instance.of(placement), sizes.causes(), placement.unmanaged());
+        Abbreviations names = names(facts, outline);
         outline.graph().boxes().forEach(box -> layout.box(box.key()).ifPresent(
-                bounds -> boxes.put(box.key(), new BoxLook(box, bounds, sizes.content(box), states.of(box), findings(box)))));
+                bounds -> boxes.put(box.key(), new BoxLook(box, bounds, sizes.content(box), states.of(box), findings(box), names))));
         for (Row row : layout.rows()) {
             List<RootCause> causes = row.collapsed() ? List.of() : sizes.causes(row.lane());
             for (int i = 0; i < causes.size(); i++) {
@@ -127,10 +129,20 @@ public final class ServicesDiagram implements LaidOut {
         labels = normal.labels;
         notes = normal.notes;
         BoxStates states = new BoxStates(facts, Instance.at(step), RootCauses.at(step), placement.unmanaged());
-        normal.boxes.forEach(
-                (key, box) -> boxes.put(key, new BoxLook(box.vertex(), box.bounds(), box.content(), states.of(box.vertex()), List.of())));
+        normal.boxes.forEach((key, box) -> boxes.put(key,
+                new BoxLook(box.vertex(), box.bounds(), box.content(), states.of(box.vertex()), List.of(), box.names())));
         normal.callouts.stream().filter(callout -> outline.graph().showing(callout.cause().resource().id()).flatMap(this::state)
                 .filter(state -> !state.stopped().isEmpty()).isPresent()).forEach(callouts::add);
+    }
+
+    private static Abbreviations names(Facts facts, ServiceOutline outline) {
+        List<String> names = new ArrayList<>();
+        facts.nodes().all().forEach(node -> names.add(node.name()));
+        for (Vertex box : outline.graph().boxes()) {
+            box.resources().forEach(resource -> names.add(resource.name()));
+            group(box, facts).map(Group::members).ifPresent(names::addAll);
+        }
+        return new Abbreviations(names);
     }
 
     /// Returns the diagram at a what-if step. No box moves.

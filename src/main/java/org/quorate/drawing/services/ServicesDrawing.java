@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Group.Layer;
@@ -60,7 +61,10 @@ public final class ServicesDrawing {
                     row.bounds().union(new Rect(width, row.bounds().y(), 0, 0)), row.collapsed(), row.foot()))));
         }
         diagram.frames().forEach(frame -> groups.add(frame.draw(use != Use.PICTURE)));
-        List<Route> routes = diagram.layout().routes().stream().sorted(Comparator.comparing(route -> look(route).tone())).toList();
+        Stream<Route> selected = graph.omitted().stream().filter(edge -> edge.constraints().stream().anyMatch(emphasis.ids()::contains))
+                .flatMap(edge -> diagram.layout().extraRoute(edge).stream());
+        List<Route> routes = Stream.concat(diagram.layout().routes().stream(), selected)
+                .sorted(Comparator.comparing(route -> look(route).tone())).toList();
         routes.stream().filter(route -> route.edge().is(Edge.Kind.COLOCATION))
                 .forEach(route -> groups.add(edge("band", route, look(route)::band)));
         routes.forEach(route -> groups.add(edge("line", route, sketch -> {

@@ -12,6 +12,7 @@ import org.quorate.layout.services.Edge.Kind;
 import org.quorate.layout.services.ServiceGraph;
 import org.quorate.layout.services.Vertex;
 import org.quorate.model.Diagram.Point;
+import org.quorate.text.Count;
 
 /// Explains the edges and chips of the Services view, in as many rows as a width requires.
 final class ServicesLegend {
@@ -40,6 +41,10 @@ final class ServicesLegend {
         rows.entry("Promoted", promoted.width(), (sketch, left, y) -> promoted.draw(sketch, left, y - Chip.HEIGHT / 2));
         related.ifPresent(text -> rows.entry(text, 26,
                 (sketch, left, y) -> sketch.card(new Rect(left, y - 8, 26, 16), 3, Token.SEL_ROW, Token.ACCENT, 2)));
+        long omitted = graph.omitted().stream().flatMap(edge -> edge.constraints().stream()).distinct().count();
+        if (omitted > 0) {
+            rows.entry("Not drawn: %s that other arrows imply".formatted(Count.of(omitted, "constraint")), Icon.INFO, Token.MUTED);
+        }
         notes.forEach(note -> rows.entry(note, Icon.INFO, Token.MUTED));
         return rows.group();
     }

@@ -1,5 +1,7 @@
 package org.quorate.drawing.shape;
 
+import static org.quorate.text.Abbreviations.ELLIPSIS;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.drawing.shape.Font.Weight;
@@ -11,8 +13,7 @@ import org.quorate.layout.Rect;
 /// other level.
 public final class Pen {
 
-    private static final String ELLIPSIS = "…";
-    /// letters that a name keeps when it is cut
+    /// letters that a text keeps when it is cut
     private static final int LEAST_LETTERS = 10;
     private static final double RADIUS = 6;
     /// below the detailed level: the radius in pixels, and the zoom from which corners are round

@@ -13,6 +13,7 @@ import org.quorate.drawing.shape.Shape.Anchor;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
+import org.quorate.text.Abbreviations;
 
 /// Collects the shapes of one group, in world units.
 public final class Sketch {
@@ -31,14 +32,19 @@ public final class Sketch {
         return FONTS.width(text, font);
     }
 
-    /// Shortens a text in the middle, because names often differ only at their ends.
+    /// Shortens a text in the middle. For a name, use [#name].
     public static String fitted(String text, Font font, double width) {
+        return Abbreviations.withoutMiddle(oneLine(text), shown -> width(shown, font) <= width);
+    }
+
+    /// Shortens a name so that it differs from the other names of the picture.
+    public static String fitted(String name, Abbreviations names, Font font, double width) {
+        return fitted(names.shortened(name, shown -> width(oneLine(shown), font) <= width), font, width);
+    }
+
+    private static String oneLine(String text) {
         int[] letters = text.codePoints().limit(400).map(letter -> Character.isISOControl(letter) ? '␣' : letter).toArray();
-        String shown = new String(letters, 0, letters.length);
-        for (int kept = letters.length - 1; kept > 0 && width(shown, font) > width; kept--) {
-            shown = new String(letters, 0, kept - kept / 2) + "…" + new String(letters, letters.length - kept / 2, kept / 2);
-        }
-        return shown;
+        return new String(letters, 0, letters.length);
     }
 
     /// Divides a text into lines, between words.
@@ -81,6 +87,11 @@ public final class Sketch {
             add(new Shape.Text(x, baseline, shown, font, ink, Anchor.START));
         }
         return x + width(shown, font);
+    }
+
+    /// Writes one of the picture's names, and returns where it ends.
+    public double name(double x, double baseline, String name, Abbreviations names, Font font, Ink ink, double right) {
+        return text(x, baseline, fitted(name, names, font, right - x), font, ink, right);
     }
 
     /// Returns where the text begins.

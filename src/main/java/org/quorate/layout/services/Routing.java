@@ -17,6 +17,8 @@ final class Routing {
     private static final double PORT_MARGIN = 8;
     /// the straight end of a curve, for its arrow head
     private static final double TAIL = 9;
+    /// the width in which a bow rises
+    private static final double BOW = 44;
     private static final int SEGMENTS = 12;
 
     private final Map<String, Rect> boxes;
@@ -54,6 +56,17 @@ final class Routing {
         courses.add(new Course(edge, own, false, Math.min(gap * 0.7, 24 + Math.abs(to.y() - from.y()) / 12)));
         end(new Side(edge.from(), true), new End(own, 0, to.y()));
         end(new Side(edge.to(), true), new End(own, 1, from.y()));
+    }
+
+    /// Routes an edge that has no place in the layout: in a bow above its two boxes.
+    static Route above(Edge edge, Rect from, Rect to) {
+        boolean reversed = from.x() > to.x();
+        Rect left = reversed ? to : from;
+        Rect right = reversed ? from : to;
+        double top = Math.min(left.y(), right.y()) - PORT_MARGIN;
+        double gap = Math.clamp((right.x() - left.right()) / 2, 0, BOW);
+        return curves(new Course(edge, List.of(new Point(left.right(), left.y() + PORT_STEP), new Point(left.right() + gap, top),
+                new Point(right.x() - gap, top), new Point(right.x(), right.y() + PORT_STEP)), reversed, 0));
     }
 
     private void end(Side side, End end) {

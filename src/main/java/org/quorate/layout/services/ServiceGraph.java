@@ -28,9 +28,15 @@ public final class ServiceGraph {
     private final Map<ElementId, Vertex> showing = new HashMap<>();
     private final Map<String, List<Edge>> incident = new HashMap<>();
     private final List<Edge> edges;
+    private final List<Edge> omitted;
 
     ServiceGraph(Collection<Vertex> vertices, List<Edge> edges) {
+        this(vertices, edges, List.of());
+    }
+
+    private ServiceGraph(Collection<Vertex> vertices, List<Edge> edges, List<Edge> omitted) {
         this.edges = edges;
+        this.omitted = omitted;
         for (Vertex vertex : vertices) {
             this.vertices.put(vertex.key(), vertex);
             vertex.contents().forEach(id -> showing.putIfAbsent(id, vertex));
@@ -58,6 +64,23 @@ public final class ServiceGraph {
         return edges;
     }
 
+    /// Returns the edges that others imply. They are not among [#edges], and take no part in the layout.
+    public List<Edge> omitted() {
+        return omitted;
+    }
+
+    /// Returns the edges at a vertex, including the omitted ones.
+    public List<Edge> allAt(String key) {
+        return Stream.concat(at(key).stream(), omitted.stream().filter(edge -> edge.from().equals(key) || edge.to().equals(key))).toList();
+    }
+
+    /// Returns the graph that omits the edges which show only some of the given constraints.
+    ServiceGraph omitting(Set<ElementId> constraints) {
+        Predicate<Edge> isOmitted = edge -> !edge.is(Edge.Kind.LOOP) && constraints.containsAll(edge.constraints());
+        return new ServiceGraph(vertices.values(), edges.stream().filter(isOmitted.negate()).toList(),
+                edges.stream().filter(isOmitted).toList());
+    }
+
     public Vertex vertex(String key) {
         return Objects.requireNonNull(vertices.get(key), key);
     }
@@ -76,7 +99,7 @@ public final class ServiceGraph {
         Set<String> keys = new LinkedHashSet<>();
         ids.forEach(id -> showing(id).ifPresent(vertex -> keys.add(vertex.key())));
         Set<ElementId> others = ids.stream().filter(id -> !showing.containsKey(id)).collect(Collectors.toSet());
-        edges.stream().filter(edge -> edge.constraints().stream().anyMatch(others::contains))
+        Stream.concat(edges.stream(), omitted.stream()).filter(edge -> edge.constraints().stream().anyMatch(others::contains))
                 .forEach(edge -> keys.addAll(List.of(edge.from(), edge.to())));
         return keys;
     }

@@ -27,6 +27,11 @@ public record ServiceLayout(Rect bounds, List<Row> rows, Map<String, Rect> boxes
         return new LaneStacking(outline, measures, cache).layout();
     }
 
+    /// Returns a route for an omitted edge, if both its boxes are visible.
+    public Optional<Route> extraRoute(Edge omitted) {
+        return box(omitted.from()).flatMap(from -> box(omitted.to()).map(to -> Routing.above(omitted, from, to)));
+    }
+
     public Optional<Rect> box(String key) {
         return Optional.ofNullable(boxes.get(key));
     }

@@ -19,8 +19,8 @@ import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.schedule.Reason;
 
 /// The structure of the Services view before positions are computed: the filtered and folded graph, its layers and its lanes.
 ///
@@ -42,12 +42,16 @@ public record ServiceOutline(ServiceOptions options, ServiceGraph graph, List<Fo
             case RELATED -> related(whole, whole.keysOf(options.related()));
         };
         Map<String, String> tags = Lane.tags(facts, shown);
-        Set<String> idle = placement.idle().stream().map(Idle::resource).collect(Collectors.toSet());
+        Map<String, Object> whyIdle = new HashMap<>();
+        placement.idle().forEach(idle -> whyIdle.put(idle.resource(), List.of(idle.root() == Reason.TARGET_ROLE, idle.isRootCause())));
         List<Fold> folds = Folds.in(shown, facts.resources(), box -> List.of(tags.getOrDefault(box.key(), ""),
                 found.getOrDefault(box.key(), List.of()).stream().map(Finding::rule).collect(Collectors.toSet()),
-                facts.resources().primitives(box.resources().getFirst()).map(Primitive::name).map(idle::contains).toList()));
-        ServiceGraph graph =
-                shown.folding(folds.stream().filter(fold -> fold.ids().stream().noneMatch(options.expanded()::contains)).toList());
+                facts.resources().primitives(box.resources().getFirst()).map(Primitive::name).map(whyIdle::get).toList()));
+        Set<ElementId> implied = ImpliedConstraints.in(shown, facts);
+        findings.forEach(finding -> finding.subjects().forEach(implied::remove));
+        ServiceGraph graph = shown
+                .folding(folds.stream().filter(fold -> fold.ids().stream().noneMatch(options.expanded()::contains)).toList())
+                .omitting(implied);
         Map<String, Integer> layers = Layers.of(graph);
         return new ServiceOutline(options.collapsed().isPresent() ? options : options.withLanes(graph.boxes().size() > MOST_BOXES), graph,
                 folds,

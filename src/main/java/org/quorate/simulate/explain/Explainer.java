@@ -19,6 +19,7 @@ import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explanation.Answer;
@@ -219,7 +220,10 @@ public final class Explainer {
     /// Returns a sentence about the first stopped member of a running group, or nothing.
     private String stoppedMember(String subject) {
         return facts.resources().find(subject).stream().flatMap(facts.resources()::primitives).map(Resource::name)
-                .filter(member -> causes.behind(member).isPresent()).findFirst().map(" Its member %s is stopped."::formatted).orElse("");
+                .filter(member -> causes.behind(member).isPresent()).findFirst()
+                .map(member -> " Its member %s is %s.".formatted(member,
+                        DisabledResources.of(facts).contains(member) ? "disabled" : "stopped"))
+                .orElse("");
     }
 
     private String stopped(String subject, String resource, RootCause cause, ScoreTable table) {
@@ -228,7 +232,8 @@ public final class Explainer {
         }
         boolean isDetailed = cause.reason() instanceof FateReason.Unplaced(Reason reason) && NO_ELIGIBLE_NODE.contains(reason)
                 && table.others().stream().noneMatch(NodeScore::isEligible);
-        String part = subject.equals(cause.disabled().orElse(cause.resource()).name()) ? "" : subject + " is stopped. ";
+        String part = subject.equals(cause.disabled().orElse(cause.resource()).name()) ? ""
+                : subject + (DisabledResources.of(facts).contains(resource) ? " is disabled. " : " is stopped. ");
         return part + cause.headline() + (isDetailed ? PlacementAnswers.exclusions(table.others()) : "") + "."
                 + cause.consequence().map(" "::concat).orElse("");
     }

@@ -139,6 +139,9 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     }
 
     private String value(String noOutage) {
+        if (service.isDisabled()) {
+            return "Disabled";
+        }
         if (worst.isEmpty()) {
             return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : noOutage;
         }
@@ -155,6 +158,9 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     public String detail() {
         if (is(GoalVerdict.ACCEPTED)) {
             return finding.map(GoalFinding::label).orElse(GoalVerdict.ACCEPTED.text());
+        }
+        if (service.disabled().isPresent()) {
+            return service.need().orElse("");
         }
         return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN) || isCutShort()).map(GoalGap::label)
                 .or(() -> worst.map(trial -> trial.failure().events().isEmpty() ? "without failure" : trial.failure().label())).orElse("");

@@ -148,6 +148,7 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
         for (List<GoalCell> own : byService()) {
             GoalService service = own.getFirst().service();
             Object key = List.of(service.name().replaceAll("\\d+", "0"), service.type(), service.instances(),
+                    service.isDisabled(), service.need(),
                     own.stream().map(GoalMatrix::likeness).toList());
             alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(own);
         }

@@ -20,7 +20,7 @@ import org.quorate.model.Intentions;
 import org.quorate.model.Resource;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
-import org.quorate.simulate.sweep.EffectReader;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Derives from `goals` and `intentions` what each service must survive.
@@ -70,7 +70,7 @@ public final class Requirements {
     }
 
     private boolean isDisabled(Resource service) {
-        return facts.resources().primitives(service).limit(1).anyMatch(first -> EffectReader.isToBeStopped(facts, first));
+        return facts.resources().primitives(service).limit(1).anyMatch(DisabledResources.of(facts)::contains);
     }
 
     /// Returns the kinds that need a verdict.

@@ -11,6 +11,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
@@ -34,7 +35,15 @@ public final class ServiceEffects {
         facts = whatIf.facts();
         reader = new EffectReader(whatIf);
         services = Services.of(facts).units().stream().filter(Services.Unit::isService)
-                .map(unit -> new GoalService(unit.resource(), type(unit), reader.usualInstances(unit.name()))).toList();
+                .map(unit -> new GoalService(unit.resource(), type(unit), reader.usualInstances(unit.name()), disabled(unit))).toList();
+    }
+
+    private Optional<String> disabled(Services.Unit unit) {
+        DisabledResources disabled = DisabledResources.of(facts);
+        if (reader.usualInstances(unit.name()) > 0) {
+            return Optional.empty();
+        }
+        return disabled.contains(unit.resource()) ? Optional.of(unit.name()) : disabled.neededBy(unit.name());
     }
 
     public List<GoalService> services() {

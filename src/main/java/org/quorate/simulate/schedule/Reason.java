@@ -3,7 +3,7 @@ package org.quorate.simulate.schedule;
 /// Why an instance does not run.
 public enum Reason {
 
-    TARGET_ROLE("the target-role is Stopped"),
+    TARGET_ROLE("the resource is disabled (target-role=Stopped)"),
     REFUSED("the agent refuses to start while fencing is disabled"),
     UNNOTIFIED("the agent requires clone notifications (notify=true)"),
     UNNAMED("the agent fails on an eligible node that its parameters do not list, which stops all instances"),

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.faults.GuestPreference;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.Outcome;
@@ -75,13 +76,7 @@ public final class EffectReader {
 
     /// A group's members after a disabled one do not run either.
     private Stream<Primitive> disabled(Services.Unit unit) {
-        return facts.resources().primitives(unit.resource()).dropWhile(each -> !isToBeStopped(facts, each));
-    }
-
-    /// Whether a primitive has or inherits `target-role=Stopped`.
-    public static boolean isToBeStopped(Facts facts, Primitive primitive) {
-        return facts.resources().inherited(primitive, "target-role", facts.topology().cluster().resourceDefaults())
-                .filter("Stopped"::equalsIgnoreCase).isPresent();
+        return facts.resources().primitives(unit.resource()).dropWhile(each -> !DisabledResources.of(facts).contains(each));
     }
 
     /// An instance of a cloned group serves once its last member runs.

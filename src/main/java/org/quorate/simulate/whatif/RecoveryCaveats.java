@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Platform;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -56,7 +57,7 @@ public final class RecoveryCaveats {
         boolean migrates = primitives(facts, outcome, fate -> fate.turn() == Turn.MIGRATED)
                 .anyMatch(each -> each.guestNode().isPresent());
         List<String> retried = primitives(facts, outcome, fate -> migrates && fate.to().isEmpty())
-                .filter(each -> each.isRemoteConnection() && each.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty()
+                .filter(each -> each.isRemoteConnection() && !DisabledResources.of(facts).contains(each)
                         && each.parameter("reconnect_interval").flatMap(Durations::millis).orElse(0L) > 0)
                 .map(Primitive::name).toList();
         return retried.isEmpty() ? Optional.empty() : Optional.of(new Gap(MIGRATION, "no",

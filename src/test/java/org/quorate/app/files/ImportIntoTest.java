@@ -113,7 +113,7 @@ class ImportIntoTest {
         compared(window);
         window.fire("#compare-import");
         Frames.until(() -> window.design().topology().named(Primitive.class, "db").isPresent());
-        window.fire("#recorded-times .button");
+        window.fire("#import-note .button");
         assertThat(window.design().topology().named(Primitive.class, "db").orElseThrow().times().start()).contains(13);
         window.run(Command.UNDO);
         assertThat(window.design().topology().named(Primitive.class, "db").orElseThrow().times().start()).isEmpty();

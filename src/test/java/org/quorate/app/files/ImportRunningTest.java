@@ -50,7 +50,8 @@ class ImportRunningTest {
         window.run(Command.IMPORT_RUNNING);
         Frames.until(() -> window.design().topology().all(ClusterNode.class).count() == 2);
         window.settle();
-        assertThat(window.dialogs().asked()).last().asString().startsWith("root@shop1 was opened with warnings.").contains("fence-password")
+        window.fire("#import-note .button");
+        assertThat(window.dialogs().asked()).last().asString().startsWith("root@shop1 was imported with").contains("fence-password")
                 .doesNotContain("hunter2");
         assertThat(window.session().isUnsaved()).as("it is in no file yet").isTrue();
     }

@@ -47,7 +47,8 @@ class OneImportTest {
 
         assertThat(window.design().topology()).isEqualTo(ofFile.design().topology());
         assertThat(window.design().topology().cluster().name()).isEqualTo("files");
-        assertThat(window.dialogs().asked()).singleElement().asString().contains("two_node");
+        assertThat(window.dialogs().asked()).isEmpty();
+        assertThat(String.join(" ", window.labels("#import-note .label"))).contains("two_node");
     }
 
     @Test
@@ -104,7 +105,7 @@ class OneImportTest {
         Path folder = Files.createDirectory(window.home().resolve("cluster"));
         Files.writeString(folder.resolve("configuration"), CRM);
         window.dialogs().willChoose(folder);
-        window.dialogs().willFill(content -> ((Button) content.lookup("#choice-import-folder")).fire());
+        window.dialogs().willFill(content -> content.lookupAll("#choice-import-folder").forEach(choice -> ((Button) choice).fire()));
         window.dialogs().willAnswer("Cancel", "Open as new design");
 
         window.run(Command.IMPORT);

@@ -103,6 +103,9 @@ class ServiceImpactTest {
     void aMemberThatNeverRunsIsNamed() {
         Designs shop = web().resource("app").group("shop", "web", "app");
         assertThat(after(shop, "host1").neverRunning()).isEmpty();
-        assertThat(after(shop.meta("app", "target-role", "Stopped"), "host1").neverRunning().orElseThrow()).endsWith("app.");
+        assertThat(after(shop.meta("app", "target-role", "Stopped"), "host1").disabled().orElseThrow()).endsWith("app.");
+        assertThat(after(shop, "host1").neverRunning()).isEmpty();
+        assertThat(after(shop.resource("last").order("app", "last"), "host1").neverRunning().orElseThrow())
+                .endsWith("last (needs disabled app).");
     }
 }

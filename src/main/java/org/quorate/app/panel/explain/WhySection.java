@@ -85,7 +85,7 @@ public final class WhySection {
         Explanation explanation = reply.explanation().get();
         List<String> nodes = explanation.placement().nodes();
         fill(placement, explanation.placement(),
-                nodes.isEmpty() ? "Why it is stopped"
+                nodes.isEmpty() ? "Why it does not run"
                         : "Why it %s on %s".formatted(reply.assumesFencing() ? "would run" : "runs", where(nodes)));
         if (reply.assumesFencing()) {
             placement.body.getChildren().addFirst(Labels.wrapped("No resource starts until the cluster has a fence device.", "muted"));

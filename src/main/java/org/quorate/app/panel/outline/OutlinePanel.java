@@ -1,5 +1,6 @@
 package org.quorate.app.panel.outline;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.control.Fields;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.Rows;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
@@ -45,6 +47,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Note;
 import org.quorate.model.Topology;
 import org.quorate.rules.CheckResult;
+import org.quorate.text.Abbreviations;
 import org.quorate.text.Count;
 
 /// The tree of the design, in step with the selection. What its search finds is framed on the canvas.
@@ -288,6 +291,8 @@ public final class OutlinePanel implements Panel {
 
         /// a summary that is cut to less says nothing
         private static final double TELLING = 110;
+        /// the cell narrows its line to the room that it has
+        private static final double WIDER_THAN_ANY_PANEL = 4000;
 
         /// what its content says; most edits change none of the lines in sight, and new nodes are dear to style
         private List<Object> shown = List.of();
@@ -298,18 +303,34 @@ public final class OutlinePanel implements Panel {
                 return;
             }
             shown = wanted;
-            Label title = new Label(name);
-            title.setMinWidth(Region.USE_PREF_SIZE);
+            Label title = ShortNames.in(new Label(name), this::siblings);
             Label words = new Label(summary);
+            words.setMinWidth(0);
+            words.setPrefWidth(0);
+            words.setMaxWidth(Double.MAX_VALUE);
+            HBox.setHgrow(words, Priority.ALWAYS);
             words.getStyleClass().add("muted");
-            words.widthProperty().subscribe(width -> words.setVisible(width.doubleValue() >= Math.min(TELLING, words.prefWidth(-1))));
+            words.widthProperty().subscribe(width -> words.setVisible(width.doubleValue() >= TELLING
+                    || width.doubleValue() >= ShortNames.width(summary, words.getFont())));
             HBox line = new HBox(4, kind.map(each -> Kinds.icon(each, 16)).orElseGet(() -> new FontIcon("mdi2t-tune")));
             severity.ifPresent(each -> line.getChildren().add(Severities.icon(each, 14)));
             line.getStyleClass().add("outline-line");
             line.getChildren().addAll(title, words);
+            line.setPrefWidth(WIDER_THAN_ANY_PANEL);
             Rows.show(this, line);
             setAccessibleText((name + " " + summary).strip());
             setTooltip(summary.isEmpty() ? null : new Tooltip(name + "\n" + summary));
+        }
+
+        private Abbreviations siblings() {
+            List<String> names = new ArrayList<>();
+            for (TreeItem<Outline.Line> item : Optional.ofNullable(getTreeItem()).map(TreeItem::getParent).stream()
+                    .flatMap(parent -> parent.getChildren().stream()).toList()) {
+                if (item.getValue() instanceof Outline.Item(ElementId id)) {
+                    session.design().topology().find(id).map(Summary::title).ifPresent(names::add);
+                }
+            }
+            return new Abbreviations(names);
         }
 
         /// A line is an id, whose element may have another name now.

@@ -16,6 +16,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Resource;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.Placement;
 
 /// A node with what runs on it, from above: resources, then the daemons of its kind, then the machine.
@@ -90,13 +91,16 @@ record StackColumn(Node node, Optional<String> holder, List<Box> resources, Stri
     }
 
     private static String machine(Node node, Facts facts, Placement placement) {
+        boolean isDisabled = facts.topology().find(node.element(), Resource.class).filter(DisabledResources.of(facts)::contains)
+                .isPresent();
+        String idle = isDisabled ? "disabled VM" : "stopped VM";
         return node.machine().flatMap(facts.topology()::find).map(machine -> switch (machine) {
             case Host host -> "host " + host.name() + (host.watchdog().isPresent() ? ", watchdog" : "");
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
-                    RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM");
+                    RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse(idle);
             case VirtualMachine vm -> "VM " + vm.name();
             default -> machine.name();
         }).orElse(node.kind() == Node.Kind.GUEST
-                ? RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM") : "host unknown");
+                ? RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse(idle) : "host unknown");
     }
 }

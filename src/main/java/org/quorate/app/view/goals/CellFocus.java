@@ -11,6 +11,7 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
+import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
@@ -63,6 +64,11 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
 
     /// Returns a sentence without a full stop: `If sw-san fails, shop stops`.
     String title() {
+        GoalService service = cell.service();
+        if (service.disabled().isPresent()) {
+            return service.need().map(need -> "%s stays stopped: it %s".formatted(service.name(), need))
+                    .orElse(service.name() + " is disabled (target-role=Stopped)");
+        }
         if (trial.isEmpty()) {
             if (cell.isConditional()) {
                 return "The goal of %s is met only under conditions".formatted(row.label());

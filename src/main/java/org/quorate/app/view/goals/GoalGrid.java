@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.finding.Verdicts;
 import org.quorate.drawing.goals.GoalTable;
@@ -246,8 +247,9 @@ final class GoalGrid extends ScrollPane {
         return name;
     }
 
-    private static Region twoLines(Entry text, String style) {
-        VBox box = new VBox(Labels.of(text.value(), "goal-section"), Labels.of(text.detail(), "muted", "goal-detail"));
+    private Region twoLines(Entry text, String style) {
+        VBox box = new VBox(ShortNames.in(Labels.of(text.value(), "goal-section"), _ -> style.equals("goal-name"), () -> table.names()),
+                Labels.of(text.detail(), "muted", "goal-detail"));
         box.getStyleClass().add(style);
         Hints.on(box, (text.value() + "\n" + text.detail()).strip());
         return box;

@@ -63,7 +63,8 @@ final class ServicesEditing {
         model.editable().filter(_ -> !dependent.isJunction() && !primary.key().equals(dependent.key())).ifPresent(diagram -> {
             List<Offer> offers = new Dependencies(draft(), primary.resources(), dependent.resources()).offers();
             if (offers.isEmpty()) {
-                model.selection().set(diagram.outline().graph().at(primary.key()).stream().filter(edge -> edge.to().equals(dependent.key()))
+                model.selection().set(diagram.outline().graph().allAt(primary.key()).stream()
+                        .filter(edge -> edge.to().equals(dependent.key()))
                         .flatMap(edge -> edge.constraints().stream()).toList());
             } else {
                 choices.choose(offers, x, y, this::commit);
@@ -89,7 +90,7 @@ final class ServicesEditing {
         model.editable().ifPresent(diagram -> SearchList.show(view, "Type the name of the dependent resource", place, text -> {
             ServicesDrawing names = new ServicesDrawing(diagram, Set.of(), ServicesDrawing.Use.PICTURE);
             ServiceGraph graph = diagram.outline().graph();
-            Stream<SearchList.Row> edges = graph.at(primary.key()).stream()
+            Stream<SearchList.Row> edges = graph.allAt(primary.key()).stream()
                     .map(edge -> new SearchList.Row(names.name(edge), new FontIcon("mdi2v-vector-polyline"),
                             () -> model.selection().set(edge.constraints())))
                     .filter(row -> row.text().toLowerCase(Locale.ROOT).contains(text));

@@ -71,11 +71,13 @@ public final class EditableGrid<T extends Table<T>> extends Region {
     private final TextField editor = new TextField();
     private final Completion choices = Completion.of(editor, this::choose);
     private T table;
+    private ColumnNames names;
     private Optional<String> nextName = Optional.empty();
     private CellRange range = CellRange.of(new Position(0, 0));
 
     public EditableGrid(T table, GridLook look, Listener<T> listener) {
         this.table = table;
+        names = new ColumnNames(table);
         this.look = look;
         this.listener = listener;
         view = new GridView(look, this, this::placeMarks);
@@ -117,6 +119,7 @@ public final class EditableGrid<T extends Table<T>> extends Region {
     /// Keeps the selection and the text that is being typed.
     public void show(T shown) {
         table = shown;
+        names = new ColumnNames(shown);
         nextName = shown.nextName();
         range = new CellRange(inside(range.anchor()), inside(range.cursor()));
         view.show(shown.columns(), rows());
@@ -274,6 +277,10 @@ public final class EditableGrid<T extends Table<T>> extends Region {
     /// Includes the row that adds an object.
     int rows() {
         return table.rowCount() + (nextName.isPresent() ? 1 : 0);
+    }
+
+    ColumnNames names() {
+        return names;
     }
 
     Table.Cell cell(Position at) {

@@ -16,6 +16,7 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.compose.table.Table;
@@ -55,6 +56,7 @@ final class GridCell extends Region {
         getStyleClass().addAll(heading.getStyleClass());
         // Another text then lays out only its label.
         value.setManaged(false);
+        ShortNames.in(value, text -> !text.contains(" "), () -> grid.names().of(column));
         getChildren().addAll(value, line);
         addEventFilter(MouseEvent.MOUSE_MOVED, _ -> offerHint());
     }

@@ -91,6 +91,11 @@ public final class ServiceImpact {
                 || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
     }
 
+    /// See [Services#disabledIn].
+    public Optional<String> disabled() {
+        return Services.of(facts).disabledIn(baseline.running(), outcome.after());
+    }
+
     /// See [Services#neverRunning].
     public Optional<String> neverRunning() {
         return Services.of(facts).neverRunning(baseline.running(), outcome.after());

@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.text.Names;
@@ -42,10 +43,14 @@ public final class Services {
         }
     }
 
+    private static final int NAMED_DISABLED = 3;
+
+    private final DisabledResources disabled;
     private final List<Unit> units;
     private final Set<String> names;
 
     private Services(Facts facts) {
+        disabled = DisabledResources.of(facts);
         units = facts.resources().topLevel().map(resource -> unit(facts, resource)).filter(unit -> unit.kind() != Kind.INTERNAL).toList();
         names = units.stream().filter(Unit::isService).map(Unit::name).collect(Collectors.toUnmodifiableSet());
     }
@@ -71,13 +76,25 @@ public final class Services {
                 : Optional.empty();
     }
 
-    /// Returns a warning about the members that run in none of these states. A failure cannot stop them, so no impact includes them.
+    /// Returns a warning about the enabled members that run in none of these states. No impact includes them.
     public Optional<String> neverRunning(ClusterCondition... states) {
-        List<ActiveMembers> active = Stream.of(states).map(ActiveMembers::in).toList();
-        List<String> idle = units.stream().flatMap(unit -> unit.members().stream())
-                .filter(member -> active.stream().noneMatch(each -> each.runs(member))).toList();
+        List<String> idle = idle(states).filter(member -> !disabled.contains(member))
+                .map(member -> member + disabled.need(member).map(" (%s)"::formatted).orElse("")).toList();
         return idle.isEmpty() ? Optional.empty()
                 : Optional.of("Stopped even without a failure, and therefore not counted: %s.".formatted(Names.first(idle, Prose.MOST)));
+    }
+
+    /// Returns a plain remark about the disabled ones.
+    public Optional<String> disabledIn(ClusterCondition... states) {
+        List<String> idle = idle(states).filter(disabled::contains).toList();
+        return idle.isEmpty() ? Optional.empty()
+                : Optional.of("Disabled, and therefore not counted: %s.".formatted(Names.first(idle, NAMED_DISABLED)));
+    }
+
+    private Stream<String> idle(ClusterCondition... states) {
+        List<ActiveMembers> active = Stream.of(states).map(ActiveMembers::in).toList();
+        return units.stream().flatMap(unit -> unit.members().stream()).filter(member -> active.stream().noneMatch(each -> each.runs(
+                member)));
     }
 
     private static Unit unit(Facts facts, Resource resource) {

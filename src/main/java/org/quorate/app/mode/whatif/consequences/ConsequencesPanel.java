@@ -41,7 +41,7 @@ public final class ConsequencesPanel implements Panel {
         this.playthrough = playthrough;
         this.second = second;
         this.advisor = advisor;
-        RowView view = new RowView(inspect);
+        RowView view = new RowView(inspect, rows.getItems());
         rows.setId("consequences");
         rows.setAccessibleText("Consequences");
         rows.setCellFactory(_ -> new ConsequenceCell(view, this::toggle));

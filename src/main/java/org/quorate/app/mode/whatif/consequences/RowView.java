@@ -1,8 +1,10 @@
 package org.quorate.app.mode.whatif.consequences;
 
 import atlantafx.base.controls.Spacer;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -17,9 +19,11 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.panel.quorum.VoteBlocks;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.PlanLabels;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
+import org.quorate.text.Abbreviations;
 
 /// How a row looks.
 final class RowView {
@@ -31,9 +35,12 @@ final class RowView {
     private static final double[] COLUMNS = {31, 18, 6, 18, 27};
 
     private final Consumer<ElementId> inspect;
+    private final List<Row> rows;
 
     /// @param inspect shows an element in the inspector
-    RowView(Consumer<ElementId> inspect) {
+    /// @param rows    the live list of all rows
+    RowView(Consumer<ElementId> inspect, List<Row> rows) {
+        this.rows = rows;
         this.inspect = inspect;
     }
 
@@ -70,11 +77,11 @@ final class RowView {
         return label;
     }
 
-    private static Region instance(Row.Instance instance) {
+    private Region instance(Row.Instance instance) {
         Label turn = cell(instance.turn(), "turn-" + instance.sign().severity());
         turn.setWrapText(true);
         turn.setGraphic(icon(instance.sign()));
-        Label name = cell(instance.name(), "instance-name");
+        Label name = name(instance.name(), "instance-name");
         name.setGraphic(Kinds.icon(instance.kind(), 15));
         GridPane row = new GridPane();
         row.getStyleClass().add("instance-row");
@@ -83,7 +90,7 @@ final class RowView {
             column.setPercentWidth(share);
             row.getColumnConstraints().add(column);
         }
-        row.addRow(0, name, cell(instance.from(), "muted"), Icons.of("mdi2a-arrow-right", "unknown-icon"), cell(instance.to(), instance.changed() ? "strong" : "same"), turn);
+        row.addRow(0, name, name(instance.from(), "muted"), Icons.of("mdi2a-arrow-right", "unknown-icon"), name(instance.to(), instance.changed() ? "strong" : "same"), turn);
         if (!instance.why().isEmpty()) {
             row.add(Labels.wrapped(instance.why(), "instance-why"), 0, 1, COLUMNS.length, 1);
         }
@@ -108,6 +115,11 @@ final class RowView {
         VBox place = new VBox(box);
         place.getStyleClass().add("prevention-place");
         return place;
+    }
+
+    private Label name(String text, String style) {
+        return ShortNames.in(cell(text, style), () -> new Abbreviations(rows.stream()
+                .flatMap(row -> row instanceof Row.Instance each ? Stream.of(each.name(), each.from(), each.to()) : Stream.empty()).toList()));
     }
 
     private static Label cell(String text, String style) {

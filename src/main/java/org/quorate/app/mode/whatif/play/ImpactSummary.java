@@ -24,7 +24,7 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
         List<StepGoals.Line> results = goals.of(impact, past, outcome);
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
-                impact.neverRunning().stream(),
+                impact.neverRunning().stream(), impact.disabled().stream(),
                 results.stream().map(StepGoals.Line::text), redundancy.stream()).flatMap(each -> each).toList();
         Optional<String> affected = Stream.concat(impact.down().stream(), impact.services(ServiceResult.State.INTERRUPTED).stream())
                 .map(ServiceResult::name).findFirst();

@@ -1,4 +1,4 @@
-package org.quorate.drawing.look;
+package org.quorate.text;
 
 import java.util.Collection;
 import java.util.List;
@@ -6,6 +6,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,23 +20,67 @@ public final class Abbreviations {
     private final NavigableSet<String> forwards = new TreeSet<>();
     private final NavigableSet<String> backwards = new TreeSet<>();
 
-    Abbreviations(Collection<String> names) {
+    public Abbreviations(Collection<String> names) {
         forwards.addAll(names);
         names.forEach(name -> backwards.add(reversed(name)));
     }
 
     /// Returns the name if it fits, else an abbreviation that fits. Empty if every such abbreviation would also match another name.
-    Optional<String> of(String name, Predicate<String> fits) {
+    public Optional<String> of(String name, Predicate<String> fits) {
         if (fits.test(name)) {
             return Optional.of(name);
         }
         List<Integer> cuts = IntStream.range(1, name.length()).filter(at -> !Character.isLowSurrogate(name.charAt(at))).boxed().toList();
         int firstFitting = cuts.size() - leading(cuts.reversed(), at -> fits.test(ELLIPSIS + name.substring(at)));
         List<Integer> tails = cuts.subList(firstFitting, cuts.size());
-        Stream<Integer> lastWords = tails.stream().filter(at -> startsWord(name, at)).limit(1);
-        return Stream.concat(lastWords, Stream.concat(tails.stream(), Stream.of(name.length())))
-                .map(tail -> around(name, cuts, tail, fits)).flatMap(Optional::stream).findFirst()
-                .or(() -> middle(name, cuts, fits));
+        List<Integer> lastWords = tails.stream().filter(at -> startsWord(name, at)).toList();
+        Stream<String> inWords = lastWords.stream().flatMap(tail -> around(name, cuts, tail, fits).stream()
+                .filter(text -> isUnique(name, "", name.substring(tail)) || keepsFirstWord(name, text)));
+        return inWords.findFirst()
+                .or(() -> Stream.concat(lastWords.stream().limit(1), Stream.concat(tails.stream(), Stream.of(name.length())))
+                        .map(tail -> around(name, cuts, tail, fits)).flatMap(Optional::stream).findFirst())
+                .or(() -> middle(name, cuts, fits)).or(() -> differingWords(name, fits));
+    }
+
+    /// The same for a place that must show something, even if the width is too small to tell the names apart.
+    public String shortened(String name, Predicate<String> fits) {
+        return of(name, fits).orElseGet(() -> withoutMiddle(name, fits));
+    }
+
+    /// Shortens a text that has no similar ones.
+    public static String withoutMiddle(String text, Predicate<String> fits) {
+        int[] letters = text.codePoints().toArray();
+        String shown = text;
+        for (int kept = letters.length - 1; kept > 0 && !fits.test(shown); kept--) {
+            shown = new String(letters, 0, kept - kept / 2) + ELLIPSIS + new String(letters, letters.length - kept / 2, kept / 2);
+        }
+        return shown;
+    }
+
+    private static boolean keepsFirstWord(String name, String text) {
+        return text.indexOf(ELLIPSIS) >= name.chars().takeWhile(Character::isLetterOrDigit).count();
+    }
+
+    /// Keeps the words at which the other names branch off, for a name that differs from them in several places.
+    private Optional<String> differingWords(String name, Predicate<String> fits) {
+        NavigableSet<Integer> branches = new TreeSet<>();
+        forwards.stream().filter(other -> !other.equals(name))
+                .forEach(other -> branches.add(Math.min(shared(name, other), name.length() - 1)));
+        StringBuilder text = new StringBuilder();
+        boolean wasKept = false;
+        for (int at = 0; at < name.length(); at++) {
+            char letter = name.charAt(at);
+            boolean isKept = branches.contains(at) || (wasKept && Character.isLetterOrDigit(letter));
+            if (isKept) {
+                text.append(letter);
+            } else if (wasKept || at == 0) {
+                text.append(ELLIPSIS);
+            }
+            wasKept = isKept;
+        }
+        Pattern meaning = Pattern.compile(Pattern.quote(text.toString()).replace(ELLIPSIS, "\\E.+\\Q"));
+        return Optional.of(text.toString()).filter(_ -> !branches.isEmpty() && name.codePointCount(0, name.length()) == name.length())
+                .filter(fits).filter(_ -> forwards.stream().noneMatch(other -> !other.equals(name) && meaning.matcher(other).matches()));
     }
 
     /// Keeps the end from an index on, and as much of the beginning as fits.

@@ -1,4 +1,4 @@
-package org.quorate.drawing.look;
+package org.quorate.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +30,17 @@ class AbbreviationsTest {
     void namesWithOneEndKeepTheirBeginningOrTheirMiddle() {
         assertThat(first(9, "nova-server", "glance-server")).contains("no…server");
         assertThat(first(8, "openstack-nova-api-server", "openstack-heat-api-server")).contains("…nova-a…");
+    }
+
+    @Test
+    void aFirstWordThatDiffersStaysWhole() {
+        assertThat(first(20, "f13-x64-devel.example", "c5-x64-devel.example")).contains("f13-x6…devel.example");
+    }
+
+    @Test
+    void aNameThatDiffersInTwoPlacesKeepsBoth() {
+        assertThat(first(7, "openstack-east-database-server-1", "openstack-west-database-server-1", "openstack-east-database-server-2"))
+                .contains("…east…1");
     }
 
     @Test
