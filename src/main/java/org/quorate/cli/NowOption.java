@@ -2,10 +2,12 @@ package org.quorate.cli;
 
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Beginning;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.found.FoundState;
 import picocli.CommandLine.Option;
 
 /// The `--now` option, which selects the initial state of a simulation.
@@ -28,5 +30,12 @@ final class NowOption {
             throw new Refusal("--now needs the cluster status, but " + design.name() + " has none. Use the output of 'cibadmin --query'.");
         }
         return facts;
+    }
+
+    /// Empty if the input has no status.
+    Optional<Beginning> of(Facts facts, DesignFiles.Named design) throws UnusableFileException {
+        Optional<FoundState> found =
+                now || !design.hasStatus() ? FoundState.of(facts) : FoundState.of(facts.topology(), design.status());
+        return found.map(state -> new Beginning(state, now));
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Beginning;
 import org.quorate.cli.output.Caveats;
 import org.quorate.cli.output.ExplanationText;
 import org.quorate.cli.output.OutcomeJson;
@@ -24,7 +25,6 @@ import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Checker;
-import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.maintenance.RollingUpdate;
@@ -129,7 +129,7 @@ final class SimulateCommand implements Callable<Integer> {
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, told);
         Scenario wanted = played.isPresent() ? played.get() : improvised(told);
         Facts facts = LooseDisks.in(told, wanted.steps().stream().flatMap(List::stream).toList());
-        Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
+        Optional<Beginning> start = beginning.of(facts, named);
         WhatIf whatIf = WhatIf.of(facts, engine());
         if (rolling && whatIf.refusal().isEmpty()) {
             RollingUpdate update = RollingUpdate.of(facts, whatIf);

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Beginning;
 import org.quorate.cli.output.Caveats;
 import org.quorate.cli.output.ProgressLine;
 import org.quorate.cli.output.Streams;
@@ -16,7 +17,6 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
-import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
@@ -91,7 +91,7 @@ final class SweepCommand implements Callable<Integer> {
         boolean wantsHeadroom = format == Format.json || guestSize.isSpecified() || streams.display().isVerbose();
         Optional<GuestSize> size = guestSize.in(facts).filter(_ -> wantsHeadroom);
         CompletableFuture<List<Finding>> doubts = Caveats.seek(checker, design, facts);
-        Optional<StartState> start = Optional.of(StartState.of(facts)).filter(_ -> named.hasStatus());
+        Optional<Beginning> start = beginning.of(facts, named);
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {

@@ -14,7 +14,6 @@ import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.state.Warning;
@@ -26,13 +25,13 @@ import org.quorate.text.Groups;
 /// @param doubts  findings that it may not follow
 /// @param gaps    what it had to assume
 /// @param start   empty if the input has no status
-public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps, Optional<StartState> start) {
+public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps, Optional<Beginning> start) {
 
     /// `--verbose` lists all.
     private static final int MOST_DOUBTS = 3;
 
     /// @param doubts from [#seek]
-    public static Caveats of(Optional<StartState> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
+    public static Caveats of(Optional<Beginning> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
         List<Finding> relevant = refusal.isPresent() ? List.of() : Doubts.about(outcomes, doubts.join(), whatIf.facts());
         return new Caveats(refusal, relevant, whatIf.gaps(outcomes), start);
@@ -43,10 +42,11 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
         return CompletableFuture.supplyAsync(() -> Doubts.of(checker, Rules.standard(), design, facts));
     }
 
-    /// Prints the verdict if the cluster does not start.
+    /// Prints what was found, if the prediction begins with it, and the verdict if the cluster does not start.
     ///
-    /// @return whether it was printed, so that there is no prediction
-    boolean printRefusal(TextOutput out) {
+    /// @return whether the cluster does not start, so that there is no prediction
+    boolean printOpening(TextOutput out) {
+        start.ifPresent(beginning -> beginning.printFound(out));
         refusal.ifPresent(reason -> out.line(Style.BAD, "No node comes online. %s.".formatted(reason)));
         return refusal.isPresent();
     }
@@ -58,8 +58,7 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
 
     /// Prints what can change the answer. It belongs directly below the verdict.
     void printWarnings(TextOutput out) {
-        start.ifPresent(state -> out.field("Start:  ", state.isImported() ? "imported status, after pending actions"
-                : "fresh start. Use --now to start from the imported status."));
+        start.ifPresent(beginning -> beginning.printName(out));
         if (!doubts.isEmpty()) {
             int shown = out.isVerbose() ? doubts.size() : Math.min(MOST_DOUBTS, doubts.size());
             out.line(Style.WARNING, Doubts.heading(doubts.size()) + ".");
@@ -117,7 +116,7 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     void json(JsonGenerator json) throws IOException {
         OutcomeJson.text(json, "refusal", refusal);
         if (start.isPresent()) {
-            json.writeStringField("startState", start.get().isImported() ? "imported" : "fresh");
+            start.get().json(json);
         }
         if (!doubts.isEmpty()) {
             json.writeArrayFieldStart("doubts");

@@ -20,7 +20,7 @@ public record ExplanationText(Caveats caveats, TextOutput out) {
     private static final int NAMED = 4;
 
     public void write(Explanation explanation, ScenarioRun run) {
-        if (caveats.printRefusal(out)) {
+        if (caveats.printOpening(out)) {
             return;
         }
         Answer placement = explanation.placement();

@@ -47,7 +47,7 @@ public final class OutcomeText {
     }
 
     public void write(ScenarioRun run) {
-        if (caveats.printRefusal(out)) {
+        if (caveats.printOpening(out)) {
             return;
         }
         List<Outcome> outcomes = run.outcomes();
@@ -105,7 +105,7 @@ public final class OutcomeText {
 
     private void step(String prefix, Outcome outcome, List<Outcome> past, Runnable warnings) {
         if (outcome.events().isEmpty()) {
-            PlacementText placement = new PlacementText(whatIf, outcome, out);
+            PlacementText placement = new PlacementText(whatIf, outcome, caveats.start(), out);
             placement.printVerdict();
             outcome.unavailable().stream().filter(each -> each.origin().equals(each.resource()))
                     .forEach(each -> Caveats.warn(out, "%s %s: %s.".formatted(each.instance(), each.kind().text(1), each.reason())));

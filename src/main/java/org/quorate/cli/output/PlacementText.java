@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.found.BlockedResource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
@@ -21,22 +23,53 @@ import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
 /// Prints where resources run when `simulate` has no event.
-record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
+record PlacementText(WhatIf whatIf, Outcome outcome, Optional<Beginning> start, TextOutput out) {
 
     private static final int NAMED = 3;
 
     void printVerdict() {
         ActiveMembers active = ActiveMembers.in(outcome.after());
         List<Services.Unit> services = Services.of(whatIf.facts()).units();
-        List<String> idle = services.stream().flatMap(unit -> unit.members().stream()).filter(name -> !active.runs(name)).toList();
+        List<String> members = services.stream().flatMap(unit -> unit.members().stream()).toList();
+        List<String> blocked = blocked().stream().map(BlockedResource::resource).distinct().toList();
+        List<String> idle = members.stream().filter(name -> !active.runs(name) && !blocked.contains(name)).toList();
         List<String> stopped = idle.stream().filter(name -> !DisabledResources.of(whatIf.facts()).contains(name)).toList();
-        String running = idle.isEmpty() ? "all services run"
-                : services.stream().flatMap(unit -> unit.members().stream()).anyMatch(active::runs) ? "all enabled services run"
-                : "all services are disabled";
-        String result = services.isEmpty() ? "no services are configured" : stopped.isEmpty() ? running
-                : Names.listed(stopped, NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped");
-        out.line(stopped.isEmpty() && outcome.isQuorate() ? Style.GOOD : Style.BAD,
-                "Without any event, %s%s.".formatted(outcome.isQuorate() ? "" : "the cluster has no quorum and ", result));
+        List<String> results = new ArrayList<>();
+        if (!blocked.isEmpty()) {
+            results.add(Names.listed(blocked, NAMED) + Count.form(blocked.size(), " stays blocked", " stay blocked"));
+        }
+        if (!stopped.isEmpty()) {
+            results.add(Names.listed(stopped, NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped"));
+        }
+        boolean isRecovering = start.filter(Beginning::isRecovering).isPresent();
+        Style style = !results.isEmpty() || !outcome.isQuorate() ? Style.BAD : isRecovering ? Style.WARNING : Style.GOOD;
+        if (results.isEmpty()) {
+            results.add(withoutTrouble(members.size(), idle.size(), isRecovering));
+        }
+        out.line(style, "%s, %s%s.".formatted(start.map(Beginning::condition).orElse("Without any event"),
+                outcome.isQuorate() ? "" : "the cluster has no quorum and ", String.join("; ", results)));
+    }
+
+    private static String withoutTrouble(int services, int disabled, boolean isRecovering) {
+        if (services == disabled) {
+            return services == 0 ? "no services are configured" : "all services are disabled";
+        }
+        return (isRecovering ? "no %sservice stays stopped" : "all %sservices run").formatted(disabled == 0 ? "" : "enabled ");
+    }
+
+    /// Those of the status that the prediction does not recover either.
+    private List<BlockedResource> blocked() {
+        return start.filter(Beginning::isAsFound).stream().flatMap(beginning -> beginning.found().blocked().stream())
+                .filter(each -> each.cause() == BlockedResource.Cause.FAILURE || !outcome.after().stuck().isEmpty()).toList();
+    }
+
+    /// A prediction forgets where a resource was when its node could not be fenced. The status shows it.
+    private static Optional<String> whereBlocked(Fate fate, List<BlockedResource> blocked) {
+        List<String> nodes = blocked.stream()
+                .filter(each -> each.cause() == BlockedResource.Cause.FENCING && each.resource().equals(fate.resource()))
+                .map(BlockedResource::node).toList();
+        return nodes.isEmpty() ? Optional.empty()
+                : Optional.of("Blocked on %s until fencing succeeds".formatted(Names.listed(nodes, NAMED)));
     }
 
     /// Running fence devices and remote connections are details.
@@ -44,6 +77,7 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
         Map<String, List<String>> byNode = new LinkedHashMap<>();
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         Map<String, List<Object>> agents = new HashMap<>();
+        List<BlockedResource> blocked = blocked();
         DisabledResources disabled = DisabledResources.of(whatIf.facts());
         Set<String> disabledNames = new LinkedHashSet<>();
         outcome.partitions().forEach(partition -> partition.nodes().forEach(node -> byNode.put(node, new ArrayList<>())));
@@ -51,7 +85,8 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
             if (fate.to().isEmpty() && disabled.contains(fate.resource())) {
                 disabledNames.add(fate.resource());
             } else if (fate.to().isEmpty()) {
-                String reason = disabled.neededBy(fate.resource()).map("Needs %s, which is disabled"::formatted)
+                String reason = whereBlocked(fate, blocked)
+                        .or(() -> disabled.neededBy(fate.resource()).map("Needs %s, which is disabled"::formatted))
                         .or(() -> fate.reason().map(FateReason::capitalised)).orElse("-");
                 byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(fate.instance());
             } else if (out.isVerbose() || whatIf.isTabulated(fate)) {

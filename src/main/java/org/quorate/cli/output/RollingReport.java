@@ -31,7 +31,7 @@ public final class RollingReport {
     }
 
     public void text(WhatIf whatIf, TextOutput out) {
-        if (caveats.printRefusal(out)) {
+        if (caveats.printOpening(out)) {
             return;
         }
         out.line(update.isHarmless() ? Style.GOOD : Style.BAD, verdict());

@@ -60,7 +60,7 @@ final class SweepText {
     /// @param returns empty if they were not simulated
     void print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom,
             LastingFaultsReport lasting) {
-        if (caveats.printRefusal(out)) {
+        if (caveats.printOpening(out)) {
             return;
         }
         CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);

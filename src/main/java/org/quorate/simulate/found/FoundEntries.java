@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.simulate.found.FoundEntry.Kind;
 import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
-import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
@@ -75,8 +75,10 @@ final class FoundEntries {
         });
     }
 
-    private static String detail(PendingFencing fencing) {
-        String outlook = fencing.obstacle().map(" Fencing fails because %s."::formatted)
+    private String detail(PendingFencing fencing) {
+        boolean isShared = fencing.lacksDevice() && found.fencing().stream().filter(PendingFencing::lacksDevice).count() > 1;
+        Optional<String> obstacle = isShared ? Optional.of("no fence device targets the node") : fencing.obstacle();
+        String outlook = obstacle.map(" Fencing fails because %s."::formatted)
                 .orElse(fencing.isCertain() ? "" : " The configuration does not show whether a fence device targets the node.");
         return "Cause: %s.%s".formatted(fencing.target().why(), outlook);
     }
@@ -85,14 +87,16 @@ final class FoundEntries {
         for (List<BlockedResource> instances : Groups.of(found.blocked(), BlockedResource::resource)) {
             List<String> nodes = instances.stream().map(BlockedResource::node).distinct().toList();
             String detail = instances.getFirst().cause() == BlockedResource.Cause.FENCING
-                    ? "Recovery waits until %s %s fenced.".formatted(listed(nodes), Count.form(nodes.size(), "is", "are"))
+                    ? "Last active on %s. Recovery waits for fencing.".formatted(listed(nodes))
                     : "Recovery on %s needs a repair and a cleanup.".formatted(listed(nodes));
             addResource(Kind.BLOCKED, detail, instances.getFirst().resource());
         }
         found.multiplyActive().forEach((name, nodes) -> addResource(Kind.MULTIPLY_ACTIVE, "Nodes: %s.".formatted(listed(nodes)), name));
         addFailures(Kind.FAILED, found.failures().stream().filter(FailedOperation::isCurrent).toList());
-        found.onUncleanNodes().forEach(
-                (name, nodes) -> addResource(Kind.ON_UNCLEAN_NODE, "Last active on %s.".formatted(listed(nodes)), name));
+        Map<String, List<String>> waiting = new LinkedHashMap<>(found.onUncleanNodes());
+        waiting.keySet().removeAll(mentioned);
+        String unclean = listed(waiting.values().stream().flatMap(List::stream).distinct().toList());
+        waiting.keySet().forEach(name -> addResource(Kind.ON_UNCLEAN_NODE, "Last active on %s.".formatted(unclean), name));
         found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
         addFailures(Kind.FAILED_EARLIER, found.failures());

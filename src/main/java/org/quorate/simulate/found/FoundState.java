@@ -12,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
@@ -65,9 +64,9 @@ public final class FoundState {
         return cib.isEmpty() ? Optional.empty() : of(Facts.of(topology, Status.of(cib)));
     }
 
-    /// What the CIB says in `have-quorum`.
+    /// What the CIB says in `have-quorum`. A CIB without it does not report a loss.
     public boolean hasQuorum() {
-        return status.state().hasQuorum();
+        return recovered.reportedQuorum().orElse(true);
     }
 
     /// Cluster, remote and guest nodes. The node inside a bundle's container is listed only if it is unclean.
@@ -143,8 +142,9 @@ public final class FoundState {
     /// The resources that run nowhere, although neither they nor their prerequisites are disabled. Fence devices and connections are
     /// omitted.
     public List<String> stopped() {
-        Set<String> active = present.nodes().keySet().stream().map(this::resource).collect(Collectors.toSet());
-        Set<String> intended = placement.idle().stream().filter(idle -> INTENDED.contains(idle.root())).map(Idle::resource)
+        Set<String> active = present.nodes().keySet().stream().filter(this::isWorkload).map(this::resource).collect(Collectors.toSet());
+        Set<String> intended = placement.idle().stream().filter(idle -> INTENDED.contains(idle.root())).map(idle -> resource(idle
+                .resource()))
                 .collect(Collectors.toSet());
         return present.places().keySet().stream().filter(this::isWorkload).map(this::resource).distinct()
                 .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
@@ -153,6 +153,11 @@ public final class FoundState {
     /// Where the status has each instance, also on an unclean node.
     public Placement placement() {
         return placement;
+    }
+
+    /// What Pacemaker achieves from here without an administrator.
+    public RecoveryOutlook recovery() {
+        return RecoveryOutlook.of(this, present, status.plan(), recovered.start().assignment());
     }
 
     /// What is wrong, the worst first; empty for a healthy cluster.
@@ -170,12 +175,15 @@ public final class FoundState {
         return FoundEntries.headline(entries);
     }
 
-    private String resource(String instance) {
-        return status.problem().configured(instance);
+    String resource(String instance) {
+        return status.problem().owner(instance);
     }
 
-    private boolean isWorkload(String instance) {
-        return !status.problem().isConnection(instance)
+    /// A bundle replica is represented by its service, or else by its container.
+    boolean isWorkload(String instance) {
+        boolean represents = status.problem().replicaOf(instance)
+                .map(replica -> replica.service().orElse(replica.container()).equals(instance)).orElse(true);
+        return represents && !status.problem().isConnection(instance)
                 && !(facts.resources().find(resource(instance)).orElse(null) instanceof Primitive primitive && primitive.isFenceDevice());
     }
 }

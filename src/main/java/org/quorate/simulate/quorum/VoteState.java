@@ -69,6 +69,12 @@ public final class VoteState {
         return down(rules).next(Partitioning.of(Partition.of(rules.voters().stream().map(VoteRules.Voter::name).toList(), true)));
     }
 
+    /// Only some nodes have started, and have never seen the others.
+    public static VoteState startedWithout(VoteRules rules, Set<String> off) {
+        List<String> voters = rules.voters().stream().map(VoteRules.Voter::name).filter(name -> !off.contains(name)).toList();
+        return voters.isEmpty() ? down(rules) : down(rules).next(Partitioning.of(Partition.of(voters, true)));
+    }
+
     /// The same when some nodes have been switched off meanwhile, with time before the next event.
     public VoteState without(Set<String> off) {
         if (partitions.stream().allMatch(partition -> Collections.disjoint(partition.nodes(), off))) {

@@ -28,7 +28,7 @@ final class FenceTargets {
         for (SchedulerNode node : work.problem.nodes) {
             int index = node.index();
             boolean isGuest = work.standing.isGuest(index);
-            if (isGuest ? work.standing.reset[index] : work.standing.unclean[index] || reach.isStranded(index)) {
+            if (isGuest ? work.standing.reset[index] : work.standing.unclean[index] || reach.isStranded(index) || isOutOfTouch(node)) {
                 Optional<FailedOperation> failure = failures.stream()
                         .filter(each -> each.isCurrent() && each.fences() && each.node().equals(node.name())).findFirst();
                 Cause cause = isGuest ? ofGuest(index, failure.isPresent())
@@ -41,6 +41,23 @@ final class FenceTargets {
             }
         }
         return targets;
+    }
+
+    /// Whether the connection of a remote node cannot be recovered, and Pacemaker does not know what runs on the node.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_remote.c (`get_remote_node_state`), pcmk_sched_probes.c (`pcmk__schedule_probes`)
+    private boolean isOutOfTouch(SchedulerNode node) {
+        Item item = work.problem.connections[node.index()];
+        if (item == null || !work.options.fencing()) {
+            return false;
+        }
+        Rsc connection = work.rsc(item);
+        NodeState state = work.state.node(node.index());
+        boolean hasLostHolder = connection.isActive() && work.standing.unclean[connection.runningOn[0]];
+        boolean awaitsReconnection = item.reconnectMillis > 0 && state.fenced() && !state.shutdown();
+        boolean isUnrecoverable = connection.managed && connection.assigned < 0
+                && (hasLostHolder || (work.marks(connection).contains(Activity.Mark.FAILED) && !awaitsReconnection));
+        return isUnrecoverable && (!state.online() || StartProbes.areDue(work.state, node));
     }
 
     private Cause ofClusterNode(int index, boolean hasFailure) {
@@ -61,7 +78,7 @@ final class FenceTargets {
     private Cause ofRemote(int index, boolean hasFailure) {
         NodeState node = work.state.node(index);
         if (!node.unclean()) {
-            return reach.isStranded(index) ? Cause.STRANDED : Cause.TICKET;
+            return work.standing.unclean[index] ? Cause.TICKET : node.online() ? Cause.STRANDED : Cause.CONNECTION;
         }
         return hasFailure ? Cause.OPERATION : node.reset() ? Cause.CONNECTION : Cause.UNSEEN;
     }

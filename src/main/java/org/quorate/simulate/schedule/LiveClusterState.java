@@ -3,6 +3,7 @@ package org.quorate.simulate.schedule;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -78,6 +79,11 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
     private static boolean isDisconnected(ClusterState status, SchedulerNode node) {
         NodeState state = status.node(node.index());
         return !state.online() && (node.kind() == Node.Kind.REMOTE || (node.kind() == Node.Kind.GUEST && state.reset()));
+    }
+
+    /// What the CIB says in `have-quorum`. The scheduler takes a missing value as false.
+    public Optional<Boolean> reportedQuorum() {
+        return problem().cib().attribute("have-quorum").map(CibBoolean::isTrue);
     }
 
     /// Returns the nodes of all kinds that are down.

@@ -29,7 +29,7 @@ final class Migration {
         Operation last = from.orElse(migration);
         boolean newerThere = there.stream().anyMatch(other -> other.xml() != last.xml()
                 && (isPlacing(other) || other.task().equals("monitor") && other.result() == 7 && other.status() == Operation.DONE)
-                && (from.isPresent() ? Operation.byAge().compare(other, last) > 0 : other.changed() > last.changed()));
+                && (from.isPresent() ? Operation.byAge().compare(other, last) > 0 : other.isLaterThan(last)));
         if (newerHere && (from.isPresent() || newerThere)) {
             return;
         }
@@ -80,7 +80,7 @@ final class Migration {
     private void other(Operation migration, String otherSide, String thisSide) {
         String name = migration.xml().attribute(otherSide).orElse("");
         List<Operation> there = known.history(name, found.item);
-        boolean newer = there.stream().anyMatch(other -> other.changed() > migration.changed()
+        boolean newer = there.stream().anyMatch(other -> other.isLaterThan(migration)
                 && (isPlacing(other) || other.task().equals("monitor") && other.result() == 7));
         int target = known.find(name);
         if (!isUnknown(there) && !newer && target >= 0 && known.nodes[target].online) {

@@ -52,7 +52,24 @@ record Operation(XmlElement xml, String key, String task, int call, int status, 
         return xml.attribute("id").filter(id -> id.endsWith("_last_failure_0")).isPresent();
     }
 
-    /// The older first; what is under way is the newest.
+    /// Compares operations of different nodes. Without both times, neither is later.
+    boolean isLaterThan(Operation other) {
+        return other.changed > 0 && changed > other.changed;
+    }
+
+    /// Compares the transitions of two operations; 0 unless the same DC has planned both.
+    private static int byTransition(Operation a, Operation b) {
+        String[] first = a.xml.attribute("transition-key").orElse("").split(":", -1);
+        String[] second = b.xml.attribute("transition-key").orElse("").split(":", -1);
+        if (first.length < 4 || second.length < 4 || !first[3].equals(second[3])) {
+            return 0;
+        }
+        int one = Numbers.integer(first[1]).orElse(-1);
+        int other = Numbers.integer(second[1]).orElse(-1);
+        return one < 0 || other < 0 ? 0 : Integer.compare(one, other);
+    }
+
+    /// The older first. What is under way is the newest, unless a later transition has planned the other.
     ///
     /// Source: lib/pengine/utils.c (`pe__is_newer_op`)
     static Comparator<Operation> byAge() {
@@ -61,7 +78,8 @@ record Operation(XmlElement xml, String key, String task, int call, int status, 
                 return 0;
             }
             if (a.call == -1 || b.call == -1) {
-                return a.call == -1 ? 1 : -1;
+                int planned = byTransition(a, b);
+                return planned != 0 ? planned : a.call == -1 ? 1 : -1;
             }
             return a.call != b.call ? Integer.compare(a.call, b.call) : Long.compare(a.changed, b.changed);
         };

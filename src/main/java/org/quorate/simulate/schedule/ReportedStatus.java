@@ -17,7 +17,7 @@ import org.quorate.cib.XmlElement;
 public record ReportedStatus(ClusterState state, List<FailedOperation> failures, Assignment plan, List<FenceTarget> targets) {
 
     /// what a CIB says of itself, and not of its configuration
-    private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
+    private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "no-quorum-panic", "dc-uuid", "execution-date");
 
     /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
     public static ReportedStatus of(Facts facts, XmlElement cib) {
@@ -75,7 +75,7 @@ public record ReportedStatus(ClusterState state, List<FailedOperation> failures,
         List<String> names = new ArrayList<>();
         for (Item item : problem().items) {
             if (item.isPrimitive() && !problem().isImplied(item.id) && which.test(item)) {
-                names.add(problem().configured(item.id));
+                names.add(problem().owner(item.id));
             }
         }
         return names.stream().distinct().toList();

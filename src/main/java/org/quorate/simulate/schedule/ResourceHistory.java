@@ -51,7 +51,7 @@ final class ResourceHistory {
     private void record(Failure failure) {
         Operation operation = failure.operation();
         boolean isCurrent = found.onFail != OnFail.IGNORE && found.role.isAbove(Role.STOPPED);
-        known.failures.add(new FailedOperation(known.problem.configured(found.item.id), operation.isProbe() ? "probe" : operation.task(),
+        known.failures.add(new FailedOperation(known.problem.owner(found.item.id), operation.isProbe() ? "probe" : operation.task(),
                 known.name(node), isCurrent, failure.response() == OnFail.FENCE));
     }
 

@@ -282,6 +282,12 @@ public final class SchedulingProblem {
         return item(instance).map(item -> item.top().variant == Variant.BUNDLE && !item.isBundled() ? item.top().base : item.base).orElse(instance);
     }
 
+    /// The name by which the configuration knows an instance: the bundle for its containers, addresses and connections.
+    public String owner(String instance) {
+        return replicaOf(instance).filter(replica -> !replica.service().equals(Optional.of(instance))).map(BundleReplica::bundle)
+                .orElseGet(() -> configured(instance));
+    }
+
     /// What follows when a `start` or `stop` of an instance fails.
     public FailureResponse response(String instance, String task) {
         return response(instance, task, 0);

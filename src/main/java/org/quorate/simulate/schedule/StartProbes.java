@@ -57,6 +57,17 @@ public record StartProbes(Map<String, Integer> byNode) {
                         .anyMatch(item -> isProbed(item, node)));
     }
 
+    /// Whether a resource has yet to be probed on an online node.
+    static boolean areDue(ClusterState state, SchedulerNode node) {
+        SchedulingProblem problem = state.problem();
+        if (areDisabled(problem) || isDiscoveryDisabled(problem, node)) {
+            return false;
+        }
+        Set<String> known = new HashSet<>();
+        problem.items.stream().filter(item -> state.activity(item).knownOn().contains(node.index())).forEach(item -> known.add(key(item)));
+        return candidates(problem).stream().anyMatch(item -> isProbed(item, node) && !known.contains(key(item)));
+    }
+
     static boolean areDisabled(SchedulingProblem problem) {
         return problem.options.value("enable-startup-probes").filter(CibBoolean::isFalse).isPresent();
     }

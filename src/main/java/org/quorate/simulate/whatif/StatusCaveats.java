@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.analysis.Gap;
+import org.quorate.simulate.quorum.Tally;
+import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.StoppedByFailure;
 import org.quorate.text.Count;
@@ -23,8 +25,10 @@ final class StatusCaveats {
     private StatusCaveats() {
     }
 
-    static List<Gap> of(LiveClusterState status) {
+    static List<Gap> of(LiveClusterState status, VoteState votes) {
         List<Gap> gaps = new ArrayList<>();
+        Tally.best(votes).flatMap(tally -> status.reportedQuorum().flatMap(reported -> quorum(reported, tally.votes().quorate())))
+                .ifPresent(gaps::add);
         for (boolean expires : List.of(true, false)) {
             List<StoppedByFailure> stopped = status.stopped().stream().filter(each -> each.expires() == expires).toList();
             nodesDown(stopped.stream().filter(each -> each.node().isPresent()).toList()).ifPresent(gaps::add);
@@ -39,6 +43,15 @@ final class StatusCaveats {
             gaps.add(blocked(status.blocked()));
         }
         return gaps;
+    }
+
+    private static Optional<Gap> quorum(boolean isReported, boolean hasVotes) {
+        if (isReported == hasVotes) {
+            return Optional.empty();
+        }
+        return Optional.of(new Gap("whether the cluster has quorum", hasVotes ? "yes" : "no", hasVotes
+                ? "The status reports no quorum, but the online nodes have enough votes: assuming that they gain quorum"
+                : "The status reports quorum, but the online nodes have too few votes: assuming that they lose quorum"));
     }
 
     private static Gap blocked(List<String> resources) {

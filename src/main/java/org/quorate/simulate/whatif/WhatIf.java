@@ -137,7 +137,15 @@ public final class WhatIf implements Baseline {
 
     /// Begins with how a running cluster stands, and not with all of it up.
     public static WhatIf now(Facts facts, Engine engine, LiveClusterState present) {
-        return new WhatIf(facts, present.problem(), engine, whatIf -> whatIf.start(present), StatusCaveats.of(present));
+        return new WhatIf(facts, present.problem(), engine, whatIf -> whatIf.start(present),
+                StatusCaveats.of(present, votes(facts, present)));
+    }
+
+    /// Nodes without quorum may have been waiting for the others since their start (`wait_for_all`).
+    private static VoteState votes(Facts facts, LiveClusterState present) {
+        VoteRules rules = VoteRules.of(facts);
+        return present.reportedQuorum().orElse(true) ? VoteState.running(rules).without(present.off())
+                : VoteState.startedWithout(rules, present.off());
     }
 
     private ClusterCondition start(LiveClusterState present) {
@@ -152,7 +160,10 @@ public final class WhatIf implements Baseline {
         for (FenceTarget target : present.stuck()) {
             stuck.add(target.node());
             target.failure().ifPresent(failure -> owed.put(target.node(), failure.resource()));
-            if (target.failure().isEmpty() && target.cause() != FenceTarget.Cause.NO_QUORUM) {
+            // The stages find these causes again by themselves.
+            boolean isFoundAgain = target.failure().isPresent() || target.cause() == FenceTarget.Cause.NO_QUORUM
+                    || (target.cause() == FenceTarget.Cause.STRANDED && Upkeep.isStranded(facts, target.node(), up, present.standby()));
+            if (!isFoundAgain) {
                 facts.nodes().find(target.node()).ifPresent(node -> failed.add(Part.of(node.element())));
             }
         }
@@ -161,7 +172,7 @@ public final class WhatIf implements Baseline {
         // The failed parts replace the bans, so that a return ends them.
         ClusterState state = present.start().state().withoutBans();
         return new ClusterCondition(failed, down, present.standby(), present.maintenance(), present.granted(), List.of(), stuck, up,
-                VoteState.running(VoteRules.of(facts)).without(present.off()), state, placement(present.start().assignment().places()),
+                votes(facts, present), state, placement(present.start().assignment().places()),
                 Set.of(), owed, Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
     }
 

@@ -28,7 +28,7 @@ class FoundStateTest {
         assertThat(found.entries()).extracting(FoundEntry::text).containsExactly(
                 "remote1 is unclean and cannot be fenced. Cause: no cluster node can take over the connection to the node. "
                         + "Fencing fails because no fence device targets remote1.",
-                "app is blocked. Recovery waits until remote1 is fenced.",
+                "app is blocked. Last active on remote1. Recovery waits for fencing.",
                 "node2 is unclean and waits for fencing. Cause: the node left the cluster unexpectedly.");
         assertThat(found.headline())
                 .isEqualTo("remote1 is unclean and cannot be fenced. app is blocked. node2 is unclean and waits for fencing.");
@@ -95,6 +95,16 @@ class FoundStateTest {
         assertThat(failed.found().headline()).isEqualTo("app has failed.");
         assertThat(recovered.found().hasFailure()).isFalse();
         assertThat(entries(recovered)).containsExactly("app has an earlier failure. The monitor failed on remote1.");
+    }
+
+    @Test
+    void aStrandedNodeWithoutResourcesIsFencedOnlyIfAProbeIsMissing() throws Exception {
+        FoundCibs stopped = FoundCibs.lostNode().with("\"app_start_0\" operation=\"start\"", "\"app_stop_0\" operation=\"stop\"");
+        FoundCibs unprobed = stopped.with("</resources>",
+                "<primitive id='new' class='ocf' provider='pacemaker' type='Dummy'/></resources>");
+
+        assertThat(stopped.found().fencing("remote1")).isEmpty();
+        assertThat(unprobed.found().fencing("remote1")).isPresent();
     }
 
     @Test

@@ -110,6 +110,10 @@ final class Duties {
                 up.get(number) ? Cause.APART : before.down().contains(members.node(number).name()) ? Cause.UNSEEN : Cause.GONE)));
         upkeep.lostRemotes(before, outage).forEach(remote -> duties.add(new Duty(remote, outlook(remote, executors, outage, before.placement()),
                 lossOf(remote, before, outage))));
+        if (!before.stuck().isEmpty()) {
+            upkeep.strandedRemotes(before, members.names(partition))
+                    .forEach(remote -> add(before, remote, partition, Cause.STRANDED, outage, duties));
+        }
     }
 
     private static Cause lossOf(Node remote, ClusterCondition before, Outage outage) {

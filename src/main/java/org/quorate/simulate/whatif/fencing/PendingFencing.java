@@ -7,7 +7,8 @@ import org.quorate.simulate.schedule.FenceTarget;
 ///
 /// @param obstacle  why it cannot succeed, in words after "because"; empty if it can
 /// @param isCertain false if only a fence device with unknown targets can fence the node
-public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain) {
+/// @param lacksDevice whether the obstacle is that no fence device targets the node
+public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain, boolean lacksDevice) {
 
     public String node() {
         return target.node();

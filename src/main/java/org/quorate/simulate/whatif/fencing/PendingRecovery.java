@@ -82,7 +82,9 @@ public final class PendingRecovery {
     private PendingFencing pending(FenceTarget target, Map<String, Duty> duties) {
         Duty duty = duties.get(target.node());
         boolean isCertain = duty == null || !duty.isPossible() || facts.fenceAvailability().canCertainlyFence(duty.target(), healthy);
-        return new PendingFencing(target, obstacle(target, duties), isCertain);
+        boolean lacksDevice = duty != null && target.isPlanned() && duty.outlook().failed().stream()
+                .anyMatch(each -> each.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.NOT_COVERED);
+        return new PendingFencing(target, obstacle(target, duties), isCertain, lacksDevice);
     }
 
     private Optional<String> obstacle(FenceTarget target, Map<String, Duty> duties) {

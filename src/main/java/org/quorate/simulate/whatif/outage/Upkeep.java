@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.outage;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,18 @@ public final class Upkeep {
         return suspects.filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name())
                         || isExpectedAtStart(before, node))
                 .filter(node -> !answers(before, node, outage)).toList();
+    }
+
+    /// The remote nodes that could not be fenced, and to which no node of a partition can connect.
+    public List<Node> strandedRemotes(ClusterCondition before, Collection<String> partition) {
+        return before.stuck().stream().filter(name -> isStranded(facts, name, partition, before.standby()))
+                .flatMap(name -> facts.nodes().find(name).stream()).toList();
+    }
+
+    /// Whether a name is that of a remote node whose connection none of some cluster nodes may hold.
+    public static boolean isStranded(Facts facts, String remote, Collection<String> up, Set<String> standby) {
+        return Reconnection.of(facts, remote)
+                .filter(each -> each.holders().stream().noneMatch(holder -> up.contains(holder) && !standby.contains(holder))).isPresent();
     }
 
     private boolean isExpectedAtStart(ClusterCondition before, Node remote) {

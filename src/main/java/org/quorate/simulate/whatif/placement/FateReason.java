@@ -52,7 +52,9 @@ public sealed interface FateReason {
     }
 
     /// All starts wait for nodes that cannot be fenced.
-    record StartsWait(List<String> nodes) implements FateReason {
+    ///
+    /// @param cutOff the resource's remote node, if that has lost the holder of its connection and waits for a new one
+    record StartsWait(List<String> nodes, Optional<String> cutOff) implements FateReason {
 
         public StartsWait {
             nodes = List.copyOf(nodes);
@@ -216,7 +218,10 @@ public sealed interface FateReason {
             case NobodyMayFence(String node) -> Phrase.of("%s cannot be fenced without quorum", node);
             case MayStillRun(String node, boolean waits) ->
                     Phrase.of("%s %s fenced and may still be running resources", node, waits ? "is not yet" : "cannot be");
-            case StartsWait(List<String> nodes) ->
+            case StartsWait(List<String> nodes, Optional<String> cutOff) when cutOff.isPresent() ->
+                    Phrase.of("%s has lost its connection, and a new one waits for %s, which cannot be fenced", cutOff.get(),
+                            Names.listed(nodes, Prose.MOST));
+            case StartsWait(List<String> nodes, Optional<String> _) ->
                     Phrase.of("all starts wait for %s, which cannot be fenced", Names.listed(nodes, Prose.MOST));
             case Failed _ -> Phrase.of("the resource has failed permanently");
             case StartedInVain(String node) ->

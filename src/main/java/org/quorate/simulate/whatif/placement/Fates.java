@@ -240,11 +240,21 @@ final class Fates {
         if (!plan.isQuorate()) {
             return new FateReason.NobodyMayFence(host(from).filter(plan.situation().stuck()::contains).orElse(from));
         }
-        if (!isOnStuck(from)) {
-            return new FateReason.StartsWait(plan.duties().stream().filter(duty -> !duty.outlook().possible()).map(duty -> duty.target().name()).toList());
+        boolean isCutOff = isCutOff(from);
+        if (isCutOff || !isOnStuck(from)) {
+            List<String> unfenced =
+                    plan.duties().stream().filter(duty -> !duty.outlook().possible()).map(duty -> duty.target().name()).toList();
+            return new FateReason.StartsWait(unfenced, Optional.of(from).filter(_ -> isCutOff));
         }
         return new FateReason.MayStillRun(plan.situation().stuck().contains(from) ? from : host(from).orElse(from),
                 plan.duties().stream().anyMatch(duty -> duty.behind().isPresent() && isAt(duty, from)));
+    }
+
+    /// Whether a healthy remote node has lost the holder of its connection, and the new connection waits for fencing.
+    private boolean isCutOff(String node) {
+        Placed connection = places.get(node);
+        return connection != null && waitsForFencing(connection) && problem.isConnection(node) && problem.container(node).isEmpty()
+                && !plan.situation().isAbsent(node) && plan.situation().isAbsent(before.getOrDefault(node, ""));
     }
 
     private boolean isAt(FencingPlan.Duty duty, String from) {

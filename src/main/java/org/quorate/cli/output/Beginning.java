@@ -1,0 +1,46 @@
+package org.quorate.cli.output;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundState;
+
+/// The state with which a prediction begins, for an input that has a status.
+///
+/// @param isAsFound false for a fresh start
+public record Beginning(FoundState found, boolean isAsFound) {
+
+    /// What was found precedes the verdict.
+    void printFound(TextOutput out) {
+        if (isAsFound) {
+            FoundText.printAll(found, out);
+        }
+    }
+
+    void printName(TextOutput out) {
+        if (isAsFound) {
+            out.field("Start:  ", StartState.AS_FOUND + ", after the pending actions that can succeed");
+            return;
+        }
+        String degraded = found.entries().isEmpty() ? "" : " The CIB's status differs: " + found.headline();
+        out.field("Start:  ", "%s (a fresh start).%s Use --now to start from the status.".formatted(StartState.ALL_NODES_UP, degraded));
+    }
+
+    /// The condition of a verdict without events.
+    String condition() {
+        if (isAsFound) {
+            return isRecovering() ? "After the pending actions" : "Without any event";
+        }
+        return found.entries().isEmpty() ? "Without any event" : "With all nodes up";
+    }
+
+    /// Whether the prediction begins with a cluster that has failed, or has actions pending.
+    boolean isRecovering() {
+        return isAsFound && (found.hasFailure() || found.recovery().text().isPresent());
+    }
+
+    void json(JsonGenerator json) throws IOException {
+        json.writeStringField("startState", isAsFound ? "imported" : "fresh");
+        FoundJson.write(json, found);
+    }
+}
