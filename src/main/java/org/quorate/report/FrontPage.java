@@ -23,6 +23,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.FixForecast;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -209,7 +210,7 @@ final class FrontPage {
         sentences.addAll(assumptions());
         List<String> idle = review.idle();
         if (!idle.isEmpty()) {
-            sentences.add("The cluster does not start %s. The predictions cover only running resources.".formatted(Ranges.of(idle)));
+            sentences.add(DisabledResources.of(review.facts()).whyIdle(idle) + " The predictions cover only running resources.");
         }
         // an option is one word; the other gaps are told further on
         List<String> guessed = gaps.stream().filter(gap -> !gap.option().contains(" "))

@@ -1,5 +1,6 @@
 package org.quorate.simulate;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,8 @@ import org.quorate.analysis.Lazy;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.text.Count;
+import org.quorate.text.Ranges;
 
 /// The resources that an administrator has disabled, and those that stay stopped because they need one of them.
 public final class DisabledResources {
@@ -53,6 +56,25 @@ public final class DisabledResources {
 
     public static String needs(String disabled) {
         return "needs disabled " + disabled;
+    }
+
+    /// Returns sentences about resources that do not run: the disabled ones, those that need them, and the others.
+    public String whyIdle(List<String> idle) {
+        List<String> disabled = idle.stream().filter(name -> contains(name)).toList();
+        List<String> waiting = idle.stream().filter(name -> neededBy(name).isPresent()).toList();
+        List<String> others = idle.stream().filter(name -> !contains(name) && neededBy(name).isEmpty()).toList();
+        List<String> sentences = new ArrayList<>();
+        if (!others.isEmpty()) {
+            sentences.add("The cluster does not start %s.".formatted(Ranges.of(others)));
+        }
+        if (!disabled.isEmpty()) {
+            sentences.add(Ranges.of(disabled) + Count.form(disabled.size(), " is disabled.", " are disabled."));
+        }
+        if (!waiting.isEmpty()) {
+            sentences.add(Ranges.of(waiting) + Count.form(waiting.size(), " needs a disabled resource, and stays stopped.",
+                    " need a disabled resource, and stay stopped."));
+        }
+        return String.join(" ", sentences);
     }
 
     private Map<String, String> findNeeded() {

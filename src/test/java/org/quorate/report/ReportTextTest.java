@@ -597,7 +597,7 @@ class ReportTextTest {
                 primitive fs Filesystem params device="nas:/www" directory=/www fstype=nfs op monitor interval=20s
                 primitive old ocf:pacemaker:Dummy meta target-role=Stopped
                 """)))).contains("Until the repair, a and b cannot be fenced", "The storage behind nas:/www is not in the design",
-                "The cluster does not start old", "both nodes may be fenced");
+                "old is disabled.", "both nodes may be fenced");
     }
 
     @Test

@@ -47,6 +47,8 @@ class DisabledResourcesTest {
         assertThat(disabled.neededBy("web")).contains("storage");
         assertThat(disabled.neededBy("fs")).isEmpty();
         assertThat(disabled.neededBy("up")).isEmpty();
+        assertThat(disabled.whyIdle(List.of("old", "web", "up")))
+                .isEqualTo("The cluster does not start up. old is disabled. web needs a disabled resource, and stays stopped.");
     }
 
     @Test

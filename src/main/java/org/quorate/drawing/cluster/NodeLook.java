@@ -84,7 +84,7 @@ final class NodeLook {
         } else if (box.form() == NodeBox.Form.COLLAPSED) {
             sketch.card(at.moved(3, -3), 3, Token.HOST, border, 1);
         }
-        boolean changed = activity != NodeActivity.NORMAL && !activity.isFailed();
+        boolean changed = activity != NodeActivity.NORMAL && activity != NodeActivity.DISABLED && !activity.isFailed();
         sketch.card(at, 3, changed ? Token.WARNING_SOFT : related ? Token.SEL_ROW : Token.HOST, border, 1);
         if (activity.isFailed()) {
             NodeSigns.hatch(sketch, at);

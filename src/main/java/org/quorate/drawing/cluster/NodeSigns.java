@@ -32,11 +32,15 @@ final class NodeSigns {
     }
 
     static Token ink(NodeActivity activity) {
+        if (activity == NodeActivity.DISABLED) {
+            return Token.MUTED;
+        }
         return activity.isFailed() || activity == NodeActivity.SERVICE_DOWN ? Token.ERROR : Token.WARNING;
     }
 
     static Icon icon(NodeActivity activity) {
         return switch (activity) {
+            case DISABLED -> Icon.STOPPED;
             case NORMAL -> Icon.OK;
             case STANDBY, MAINTENANCE -> Icon.PAUSED;
             case DOWN, UNREACHABLE, SERVICE_DOWN -> Icon.FAILED;

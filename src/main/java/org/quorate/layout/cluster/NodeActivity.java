@@ -6,6 +6,8 @@ public enum NodeActivity {
     FENCED("Fenced"), NOT_FENCED("Not fenced"), WAITING("Waiting"), STARTING("Starting"), ARRIVED("Moved here"),
     /// the node works, but a service on it has lost its storage or its clients
     SERVICE_DOWN("Service down"),
+    /// its connection, VM or bundle has `target-role=Stopped`
+    DISABLED("Disabled"),
     /// the outline at the member that held the connection before
     LEFT("Was here");
 

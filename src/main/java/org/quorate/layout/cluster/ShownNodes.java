@@ -15,6 +15,8 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
+import org.quorate.model.Resource;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
@@ -64,7 +66,15 @@ public final class ShownNodes {
                 Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream())
                         .toList());
         return Stream.concat(facts.nodes().clusterNodes().stream().map(node -> shown.apply(node, Optional.empty())),
-                Connections.of(facts).all().stream().map(each -> shown.apply(node(facts, each), each.holder()))).toList();
+                Connections.of(facts).all().stream().map(each -> orDisabled(facts, shown.apply(node(facts, each), each.holder()))))
+                .toList();
+    }
+
+    private static ShownNode orDisabled(Facts facts, ShownNode shown) {
+        boolean isCleanlyOff = shown.holder().isEmpty() && shown.activity() == NodeActivity.NORMAL;
+        boolean isDisabled = facts.topology().find(shown.node().element(), Resource.class).filter(DisabledResources.of(facts)::contains)
+                .isPresent();
+        return isCleanlyOff && isDisabled ? new ShownNode(shown.node(), shown.holder(), NodeActivity.DISABLED, shown.findings()) : shown;
     }
 
     /// Returns the nodes at a what-if step. A node whose connection has moved is listed twice: as an outline, and at its new place.

@@ -22,6 +22,7 @@ import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.ClusterDesigns;
 import org.quorate.layout.cluster.ClusterLayout;
+import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.ShownNode;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
@@ -69,6 +70,7 @@ class ClusterDiagramTest {
         assertThat(Stream.of("guest", "remote1", "remote2").map(name -> node(diagram, name).holder().orElse(""))).containsExactly("node1",
                 "node2", "");
         assertThat(diagram.layout().captions()).anyMatch(caption -> caption.kind().isEmpty());
+        assertThat(node(diagram, "remote2").activity()).isEqualTo(NodeActivity.DISABLED);
     }
 
     @Test
