@@ -20,6 +20,7 @@ class BundledAgentsMatchInstalledOnesTest {
     /// Defaults that are left out on purpose, by agent and parameter.
     private static final Map<String, String> LEFT_OUT = Map.ofEntries(
             Map.entry("ocf:heartbeat:Dummy state", "made of the resource's name"), Map.entry("ocf:pacemaker:Dummy state", "made of the resource's name"),
+            Map.entry("ocf:heartbeat:Stateful state", "made of the resource's name"),
             Map.entry("ocf:pacemaker:Stateful state", "made of the resource's name"), Map.entry("ocf:pacemaker:attribute state", "made of the resource's name"),
             Map.entry("ocf:pacemaker:HealthCPU state", "made of the resource's name"), Map.entry("ocf:pacemaker:HealthIOWait state", "made of the resource's name"),
             Map.entry("ocf:pacemaker:HealthSMART state", "made of the resource's name"), Map.entry("ocf:pacemaker:SysInfo pidfile", "made of the resource's name"),

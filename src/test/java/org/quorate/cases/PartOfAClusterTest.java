@@ -165,7 +165,7 @@ class PartOfAClusterTest {
     @Tag("wording")
     void theVerdictCountsWhatTheCommandsWouldBuild() {
         assertThat(Answer.typing(NODES + DEVICE, "check", "-").out())
-                .containsSubsequence("(--assume rest=none), these findings also apply:", "FEN-35")
+                .containsSubsequence("(--assume rest=none), these findings apply:", "FEN-35")
                 .startsWith("Check failed: 1 error, 0 warnings, 2 info\n");
         for (String format : List.of("github", "sarif")) {
             assertThat(Answer.typing(NODES + DEVICE, "check", "-", "--format", format).out())

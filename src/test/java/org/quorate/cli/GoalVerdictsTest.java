@@ -37,7 +37,7 @@ class GoalVerdictsTest {
         Answer answer = Answer.to("check", GoalCases.file("base"), "--fail-on", "warning");
         assertThat(answer.code()).isZero();
         assertThat(answer.out()).contains("1 of 1 service meets its goals.").doesNotContain("GOAL-", "not checked");
-        assertThat(Answer.typing(GoalCases.text("base"), "check", "-").out()).containsPattern("Not checked: survival.*sweep");
+        assertThat(Answer.typing(GoalCases.text("base"), "check", "-").out()).containsPattern("Survival was not checked.*sweep");
     }
 
     @ParameterizedTest

@@ -25,7 +25,8 @@ class PathRulesTest {
     @Test
     void quorumFailsWithASiteLink() {
         RuleVerdict.of("DOM-01", design("fence-over-cut-link", "{node: n3}", "{node: n3, votes: 2}"))
-                .finds(on("main").as(Severity.WARNING), on("annex").as(Severity.WARNING), on("fibre").as(Severity.WARNING));
+                .finds(on("main").as(Severity.WARNING), on("annex").as(Severity.WARNING),
+                        on("fibre").ofCase("network").as(Severity.WARNING));
     }
 
     @Test

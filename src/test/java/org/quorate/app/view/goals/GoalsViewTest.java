@@ -80,7 +80,9 @@ class GoalsViewTest {
     void spaceRequiresAndReleasesACell() throws Exception {
         show(plain);
         tap(KeyCode.RIGHT, KeyCode.RIGHT);
-        assertThat(currentCell()).startsWith("shop, Network: ").endsWith("sw-san, not required");
+        assertThat(currentCell()).startsWith("shop, Network: ").endsWith("sw-san, stays down, and has no goal");
+        assertThat(window.lookup("#goal-0-network .goal-value").queryLabeled().getGraphic()).isNotNull();
+        assertThat(window.lookup("#goals-causes").queryLabeled().getText()).startsWith("One failure can stop 1 service");
         tap(KeyCode.SPACE);
         assertThat(window.design().goals()).containsExactly(NETWORK);
         assertThat(window.session().steps()).hasSize(1);
