@@ -68,19 +68,21 @@ final class Migration {
 
     void failedTo(Operation migration) {
         found.role = Role.STARTED;
-        other(migration, "migrate_target", "migrate_source");
+        other(migration, "migrate_target", "migrate_from");
     }
 
     void failedFrom(Operation migration) {
         found.role = Role.STARTED;
-        other(migration, "migrate_source", "migrate_target");
+        other(migration, "migrate_source", "migrate_to");
     }
 
     /// the other side may have it, unless its history says something newer
-    private void other(Operation migration, String otherSide, String thisSide) {
+    private void other(Operation migration, String otherSide, String otherTask) {
         String name = migration.xml().attribute(otherSide).orElse("");
         List<Operation> there = known.history(name, found.item);
-        boolean newer = there.stream().anyMatch(other -> other.isLaterThan(migration)
+        Optional<Operation> otherHalf = there.stream().filter(other -> other.task().equals(otherTask) && other.result() == 0).findFirst();
+        boolean newer = there.stream().anyMatch(other -> otherHalf.map(half -> Operation.byAge().compare(other, half) > 0)
+                .orElseGet(() -> other.isLaterThan(migration))
                 && (isPlacing(other) || other.task().equals("monitor") && other.result() == 7));
         int target = known.find(name);
         if (!isUnknown(there) && !newer && target >= 0 && known.nodes[target].online) {
