@@ -69,8 +69,9 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy(),
                                 requests.goalData())),
-                new FencingPanel(work.fencing(), new CoverageCard(work.session(), work.tasks()), requests.go(), setUpFencing),
-                new QuorumPanel(work.session(), work.tasks(), requests.go()),
+                new FencingPanel(work.session(), work.fencing(), new CoverageCard(work.session(), work.tasks()), requests.go(),
+                        setUpFencing),
+                new QuorumPanel(work.session(), work.tasks(), requests.go(), () -> work.actions().run(Command.IMPORT_INTO)),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),
                 new HistoryPanel(work.session(), notices), guardedFix);

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
 import org.quorate.drawing.link.CableLinks;
 import org.quorate.drawing.link.LinkLook;
 import org.quorate.drawing.look.Badge;
@@ -42,6 +41,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.sweep.Assurance;
 
 /// What the signs of a drawing mean.
 ///
@@ -161,6 +161,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.UPLINK, arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink")),
                 Map.entry(Kind.BETWEEN_SITES, betweenSites()),
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
+                Map.entry(Kind.SHIELD_GAP, shield(Shield.State.HAS_DEVICE, "has a fence device; power or cabling not specified")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
                 Map.entry(Kind.SHIELD_GAP, unknownShield()), Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
                 Map.entry(Kind.FEED, feed(new FeedLetter("A"), "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
@@ -185,8 +186,9 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     public static Legend fencing() {
         return new Legend("Fencing", "fence devices, their targets and status", List.of(
-                chip(Verdict.Kind.WORKS, "works while the fence device is up"),
-                chip(Verdict.Kind.CONDITIONAL, "only if a condition holds, or unknown"), chip(Verdict.Kind.IMPOSSIBLE, "cannot fence"),
+                chip(Assurance.WORKS, "works while the fence device is up"),
+                chip(Assurance.HAS_DEVICE, "power or cabling not specified"),
+                chip(Assurance.CONDITIONAL, "only if a condition holds, or unknown"), chip(Assurance.IMPOSSIBLE, "cannot fence"),
                 line(LinkKind.FENCING, false, "line to the fence devices of a level"),
                 line(LinkKind.FENCING, true, "not selected; drawn if space allows"),
                 entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest nodes are fenced via their host")));
@@ -277,7 +279,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
         }, text);
     }
 
-    private static Entry chip(Verdict.Kind kind, String text) {
+    private static Entry chip(Assurance kind, String text) {
         return entry(pen -> Chips.sign(kind, "n", new Rect(9, 2, 22, 14), pen), text);
     }
 

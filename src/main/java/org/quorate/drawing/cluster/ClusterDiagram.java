@@ -26,6 +26,7 @@ import org.quorate.layout.cluster.ShownNode;
 import org.quorate.layout.cluster.ShownNodes;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.playback.FencingProgress;
@@ -119,13 +120,12 @@ public final class ClusterDiagram implements LaidOut {
         return step.filter(Snapshot::isCounted).map(now -> now.outcome().partitions()).orElse(List.of());
     }
 
-    /// Returns the votes that a member contributes; empty if corosync.conf is missing.
-    public Optional<Integer> votes(ShownNode member) {
+    /// Returns the votes that a member contributes.
+    public int votes(ShownNode member) {
         boolean absent = step.map(now -> now.isCounted()
                 ? member.activity() == NodeActivity.FENCED || partitions().stream().noneMatch(each -> each.nodes().contains(member.name()))
-                : now.votes().partition(member.name()).isEmpty()).orElse(member.activity().isFailed());
-        return absent ? Optional.of(0)
-                : Optional.ofNullable(facts.votes().nodes().get(member.name())).filter(_ -> facts.origins().corosync());
+                : now.votes().partition(member.name()).isEmpty()).orElseGet(() -> QuorumState.of(facts).absent().contains(member.name()));
+        return absent ? 0 : facts.votes().nodes().getOrDefault(member.name(), 0);
     }
 
     /// A bundle replica is fenced like a guest of its holder.
@@ -143,7 +143,7 @@ public final class ClusterDiagram implements LaidOut {
     public String title(NodeBox box) {
         ShownNode first = box.first();
         String name = box.isFold() ? Count.of(box.nodes().size(), box.kind().term()) : first.name() + ", " + box.kind().term();
-        String place = box.kind() == Node.Kind.CLUSTER ? ", " + votes(first).map(votes -> Count.of(votes, "vote")).orElse("votes unknown")
+        String place = box.kind() == Node.Kind.CLUSTER ? ", " + Count.of(votes(first), "vote")
                 : first.holder().map(holder -> " at " + holder).orElse(", not connected");
         return name + place + (first.activity() == NodeActivity.NORMAL ? "" : ": " + first.activity().label());
     }

@@ -111,8 +111,8 @@ public final class ClusterDrawing {
 
     private String votes() {
         List<Integer> votes = List.copyOf(diagram.facts().votes().nodes().values());
-        if (!diagram.facts().origins().corosync() || votes.isEmpty()) {
-            return "Votes unknown";
+        if (votes.isEmpty()) {
+            return "no votes";
         }
         return Set.copyOf(votes).size() > 1 ? "unequal votes" : Count.of(votes.getFirst(), "vote") + (votes.size() > 1 ? " each" : "");
     }

@@ -16,6 +16,7 @@ import org.quorate.drawing.state.Shield;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 
@@ -46,7 +47,8 @@ final class ClusterLegend {
         });
         connection("Guest", Node.Kind.GUEST);
         connection("Remote", Node.Kind.REMOTE);
-        rows.entry("Votes", NodeSigns.CHIP, (sketch, x, y) -> NodeSigns.votes(sketch, x + NodeSigns.CHIP, y - 8, "1", Token.MEMBER));
+        rows.entry(QuorumState.of(diagram.facts()).isAssumed() ? "Votes (assumed)" : "Votes", NodeSigns.CHIP,
+                (sketch, x, y) -> NodeSigns.votes(sketch, x + NodeSigns.CHIP, y - 8, "1", Token.MEMBER));
         fencing();
         of(Node.Kind.GUEST).map(box -> box.first().activity()).filter(each -> each != NodeActivity.NORMAL && each != NodeActivity.LEFT)
                 .distinct().sorted().forEach(each -> rows.entry(each.label(), NodeSigns.icon(each), NodeSigns.ink(each)));
@@ -78,22 +80,35 @@ final class ClusterLegend {
     }
 
     private void fencing() {
-        rows.entry("Fencing levels", 54, (sketch, x, y) -> {
-            sketch.icon(x, y - 8, 16, Icon.FENCING_WORKS, Token.OK);
-            NodeSigns.level(sketch, x + 19, y - 8, "1", Shield.Mark.PLAIN);
-            NodeSigns.level(sketch, x + 38, y - 8, "2", Shield.Mark.PLAIN);
-        });
+        List<Shield> shields = diagram.boxes().map(diagram::shield).toList();
+        if (shields.stream().anyMatch(shield -> !shield.levels().isEmpty() && shield.state() == Shield.State.WORKS)) {
+            rows.entry("Fencing levels", 54, (sketch, x, y) -> {
+                sketch.icon(x, y - 8, 16, Icon.FENCING_WORKS, Token.OK);
+                NodeSigns.level(sketch, x + 19, y - 8, "1", Shield.Mark.PLAIN);
+                NodeSigns.level(sketch, x + 38, y - 8, "2", Shield.Mark.PLAIN);
+            });
+        } else if (shields.stream().flatMap(shield -> shield.levels().stream()).anyMatch(level -> level.way().level().isPresent())) {
+            rows.entry("Fencing levels", NodeSigns.CHIP, (sketch, x, y) -> NodeSigns.level(sketch, x, y - 8, "1", Shield.Mark.PLAIN));
+        }
         if (of(Node.Kind.GUEST).anyMatch(box -> diagram.shield(box).state() == Shield.State.WORKS)) {
             rows.entry("Guest: fenced by stopping its VM", Icon.FENCING_WORKS, Token.OK);
         }
-        List<Shield> shields = diagram.boxes().map(diagram::shield).toList();
         shields.stream().map(Shield::state).filter(state -> state != Shield.State.WORKS).distinct().sorted()
-                .forEach(state -> rows.entry(state == Shield.State.NONE ? state.label : "Fencing: " + state.label, state.icon, state.ink));
+                .forEach(state -> rows.entry(meaning(state), state.icon, state.ink));
         mark(shields, Shield.Mark.OPEN, "Level is conditional or unknown");
         mark(shields, Shield.Mark.BROKEN, "Level cannot fence");
         mark(shields, Shield.Mark.FAILED, "Level failed");
         mark(shields, Shield.Mark.TRYING, "Level being tried");
         mark(shields, Shield.Mark.SUCCEEDED, "Level succeeded");
+    }
+
+    private static String meaning(Shield.State state) {
+        return switch (state) {
+            case NONE -> state.label;
+            case HAS_DEVICE -> "Has a fence device; power or cabling not specified";
+            case AS_HOST -> "Guest: fenced via its host";
+            case WORKS, SINGLE, UNKNOWN, LIMITED -> "Fencing: " + state.label;
+        };
     }
 
     private void mark(List<Shield> shields, Shield.Mark mark, String text) {

@@ -3,7 +3,6 @@ package org.quorate.drawing.cluster;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
@@ -115,9 +114,9 @@ final class NodeLook {
         double top = at.y() + (member ? 10 : 6);
         NodeSigns.bar(sketch, at, NodeSigns.ink(box.kind()));
         sketch.icon(at.x() + 8, top, 16, icon(), NodeSigns.ink(box.kind()));
-        Optional<Integer> votes = member ? diagram.votes(box.first()) : Optional.empty();
-        double end = !member ? at.right() : NodeSigns.votes(sketch, at.right() - 6, top, votes.map(String::valueOf).orElse("?"),
-                votes.orElse(0) == 0 ? Token.MUTED : Token.MEMBER);
+        int votes = member ? diagram.votes(box.first()) : 0;
+        double end = !member ? at.right()
+                : NodeSigns.votes(sketch, at.right() - 6, top, Integer.toString(votes), votes == 0 ? Token.MUTED : Token.MEMBER);
         sketch.name(at.x() + 28, top + 13, title(), diagram.names(), Sketch.NAME, Token.INK, end - 2);
         fencing(top + (member ? 23 : 19));
         if (activity != NodeActivity.NORMAL) {

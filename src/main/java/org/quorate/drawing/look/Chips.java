@@ -3,7 +3,6 @@ package org.quorate.drawing.look;
 import java.util.List;
 import org.quorate.analysis.FencingMatrix.Cell;
 import org.quorate.analysis.FencingMatrix.Way;
-import org.quorate.analysis.Verdict;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
@@ -18,6 +17,7 @@ import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.text.Names;
 
 /// The chips beside a machine, one for each way to fence it: a sign that says whether it works, and its number among the tries.
@@ -85,7 +85,7 @@ public final class Chips {
     public Group draw(Placed machine, List<Way> ways, int index) {
         Rect place = place(machine, index, ways.size());
         Pen pen = new Pen(view, measure, place);
-        Verdict.Kind kind = ways.get(index).verdict().kind();
+        Assurance kind = Assurance.of(ways.get(index).verdict());
         if (pen.width() < 14) {
             pen.fill(0, 0, pen.width(), pen.height(), Token.HOST);
             pen.icon(0, 0, pen.height(), LevelMark.of(kind).icon, LevelMark.of(kind).ink);
@@ -98,7 +98,7 @@ public final class Chips {
     }
 
     /// A chip with a number in a part of a pen's box.
-    public static void sign(Verdict.Kind kind, String number, Rect room, Pen pen) {
+    public static void sign(Assurance kind, String number, Rect room, Pen pen) {
         LevelMark mark = LevelMark.of(kind);
         double sign = 10;
         double size = 10;

@@ -26,6 +26,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
+import org.quorate.simulate.sweep.Assurance;
 
 /// The shield on the card of a cluster node or remote node. It has the state that the Cluster view shows, and the fencing levels.
 ///
@@ -99,7 +100,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
             case NONE -> "no fencing";
             case UNKNOWN -> "unknown";
             case SINGLE -> "not needed";
-            case WORKS, LIMITED -> "";
+            case WORKS, HAS_DEVICE, AS_HOST, LIMITED -> "";
         };
     }
 
@@ -108,7 +109,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         return switch (state) {
             case NONE -> Icon.NO_FENCING;
             case UNKNOWN -> Icon.FENCE_DEVICE;
-            case WORKS, LIMITED, SINGLE -> state.icon;
+            case WORKS, HAS_DEVICE, AS_HOST, LIMITED, SINGLE -> state.icon;
         };
     }
 
@@ -138,15 +139,15 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         }
     }
 
-    /// A level that is not known to work has its mark in place of its number.
+    /// A broken or conditional level has its mark in place of its number.
     private void levels(double left, double middle, double baseline, Pen pen) {
         List<Shield.Level> levels = shield.levels();
         for (int i = 0; i < Math.min(levels.size(), MOST_LEVELS); i++) {
             double x = left + i * LEVEL;
-            LevelMark mark = LevelMark.of(levels.get(i).way().verdict().kind());
+            LevelMark mark = LevelMark.of(Assurance.of(levels.get(i).way().verdict()));
             if (i == MOST_LEVELS - 1 && levels.size() > MOST_LEVELS) {
                 pen.textMiddle(x + LEVEL / 2 + 1, baseline, "+", FONT, Token.MUTED);
-            } else if (mark != LevelMark.WORKS) {
+            } else if (mark == LevelMark.BROKEN || (mark == LevelMark.OPEN && shield.state() != Shield.State.UNKNOWN)) {
                 pen.icon(x + 1, middle - LEVEL / 2, LEVEL, mark.icon, mark.ink);
             } else {
                 String number = levels.get(i).way().level().map(FencingLevel::index).filter(index -> index.length() == 1)

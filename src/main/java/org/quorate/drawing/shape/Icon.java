@@ -22,6 +22,7 @@ public enum Icon {
     PROMOTED("crown", 0xF01A5),
     FENCE_DEVICE("shield-outline", 0xF0499),
     FENCING_WORKS("shield-check-outline", 0xF0CC8),
+    HAS_FENCE_DEVICE("shield-half-full", 0xF0780),
     FENCING_LIMITED("shield-alert-outline", 0xF0ECD),
     NO_FENCING("shield-off-outline", 0xF099C),
     QUESTION("help", 0xF02D6),

@@ -1,13 +1,14 @@
 package org.quorate.drawing.state;
 
-import org.quorate.analysis.Verdict;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Token;
+import org.quorate.simulate.sweep.Assurance;
 
-/// The mark of a fencing level in every drawing, table and dialog. Its word is [Verdict.Kind#label()].
+/// The mark of a fencing level in every drawing, table and dialog.
 public enum LevelMark {
     WORKS(Icon.OK, Token.OK, Token.OK_SOFT),
-    /// The level works only on a condition, or the design lacks the data to decide.
+    HAS_DEVICE(Icon.HAS_FENCE_DEVICE, Token.FENCE, Token.RACK),
+    /// The level works only on a condition, or it is unknown whether it is for this node.
     OPEN(Icon.UNKNOWN, Token.WARNING, Token.WARNING_SOFT),
     BROKEN(Icon.FAILED, Token.ERROR, Token.ERROR_SOFT);
 
@@ -21,9 +22,10 @@ public enum LevelMark {
         this.ground = ground;
     }
 
-    public static LevelMark of(Verdict.Kind kind) {
-        return switch (kind) {
+    public static LevelMark of(Assurance assurance) {
+        return switch (assurance) {
             case WORKS -> WORKS;
+            case HAS_DEVICE -> HAS_DEVICE;
             case CONDITIONAL, UNKNOWN -> OPEN;
             case IMPOSSIBLE -> BROKEN;
         };

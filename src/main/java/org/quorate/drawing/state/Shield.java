@@ -7,6 +7,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Token;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.playback.FencingProgress;
 
@@ -18,7 +19,9 @@ public record Shield(State state, List<Level> levels, String reason) {
     /// From best to worst.
     public enum State {
         WORKS(Icon.FENCING_WORKS, Token.OK, "Fenceable"), SINGLE(Icon.FENCE_DEVICE, Token.MUTED, "Only member"),
-        UNKNOWN(Icon.UNKNOWN, Token.MUTED, "Unknown"),
+        HAS_DEVICE(Icon.HAS_FENCE_DEVICE, Token.FENCE, "Has a device"),
+        /// A guest node whose host is not known to be fenceable. The host has the mark.
+        AS_HOST(Icon.FENCE_DEVICE, Token.MUTED, "As its host"), UNKNOWN(Icon.UNKNOWN, Token.MUTED, "Unknown"),
         LIMITED(Icon.FENCING_LIMITED, Token.WARNING, "Limited"), NONE(Icon.ERROR, Token.ERROR, "No fencing");
 
         public final Icon icon;
@@ -35,9 +38,11 @@ public record Shield(State state, List<Level> levels, String reason) {
     public enum Mark {
         PLAIN, OPEN, BROKEN, FAILED, TRYING, SUCCEEDED;
 
-        private static Mark of(Verdict verdict) {
-            return switch (LevelMark.of(verdict.kind())) {
-                case WORKS -> PLAIN;
+        /// The shield of an unknown node is its only question mark.
+        private static Mark of(Verdict verdict, State node) {
+            Assurance level = Assurance.of(verdict);
+            return level == Assurance.UNKNOWN && node == State.UNKNOWN ? PLAIN : switch (LevelMark.of(level)) {
+                case WORKS, HAS_DEVICE -> PLAIN;
                 case OPEN -> OPEN;
                 case BROKEN -> BROKEN;
             };
@@ -63,17 +68,19 @@ public record Shield(State state, List<Level> levels, String reason) {
             return new Shield(State.SINGLE, List.of(), "no other cluster node exists that could fence the member");
         }
         if (!(row instanceof FencingMatrix.ByDevice node)) {
-            return new Shield(state(verdict.kind()), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
+            return new Shield(state(Assurance.of(verdict)), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
         }
         NodeFenceability answer = NodeFenceability.of(facts, node);
+        State state = state(answer.assurance());
         List<Level> levels =
-                answer.row().ways().stream().filter(_ -> node.enabled()).map(way -> new Level(way, Mark.of(way.verdict()))).toList();
-        return new Shield(answer.row().isDegraded() ? State.LIMITED : state(answer.kind()), levels, answer.text());
+                answer.row().ways().stream().filter(_ -> node.enabled()).map(way -> new Level(way, Mark.of(way.verdict(), state))).toList();
+        return new Shield(state, levels, answer.brief());
     }
 
-    private static State state(Verdict.Kind kind) {
-        return switch (kind) {
+    private static State state(Assurance assurance) {
+        return switch (assurance) {
             case WORKS -> State.WORKS;
+            case HAS_DEVICE -> State.HAS_DEVICE;
             case CONDITIONAL -> State.LIMITED;
             case UNKNOWN -> State.UNKNOWN;
             case IMPOSSIBLE -> State.NONE;
@@ -82,8 +89,13 @@ public record Shield(State state, List<Level> levels, String reason) {
 
     /// Returns the state of a guest whose host has this state. Limits are marked only at the host.
     public Shield ofGuest() {
-        return new Shield(state == State.LIMITED ? State.WORKS : state, List.of(),
-                reason.isEmpty() ? "by stopping its VM or container, or by fencing its host" : reason);
+        State own = switch (state) {
+            case LIMITED -> State.WORKS;
+            case HAS_DEVICE, UNKNOWN -> State.AS_HOST;
+            case WORKS, SINGLE, AS_HOST, NONE -> state;
+        };
+        return new Shield(own, List.of(),
+                reason.isEmpty() || own == State.AS_HOST ? "by stopping its VM or container, or by fencing its host" : reason);
     }
 
     public Shield at(FencingProgress progress, boolean settled) {

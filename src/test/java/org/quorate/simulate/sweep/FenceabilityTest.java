@@ -120,7 +120,7 @@ class FenceabilityTest {
                     .filter(failure -> coverage.cell(node.row().node(), failure).orElseThrow().status() == Coverage.Status.NOT_FENCED)
                     .map(Enum::name).toList();
             assertThat(node.exceptions()).filteredOn(each -> each != FencingCase.SITE).map(Enum::name).isEqualTo(failing);
-            assertThat(Shield.of(node.row(), facts).reason()).isEqualTo(node.text());
+            assertThat(Shield.of(node.row(), facts).reason()).isEqualTo(node.brief());
         });
     }
 

@@ -25,13 +25,10 @@ final class Explanation {
     /// What a question mark stands for, and how it is answered.
     static Optional<String> of(Verdict.Cause cause) {
         return Optional.ofNullable(switch (cause) {
-            case NETWORK_UNKNOWN ->
-                    "Fencing works if the device is reachable. To check this, add a switch and connect the BMC or PDU to it.";
+            case DEVICES_UNKNOWN -> "The fence devices are unknown. Import the CIB to see them.";
             case WATCHDOG_UNKNOWN -> "The design specifies no watchdog for the host. Select the host and set Watchdog in the inspector.";
             case TARGETS_UNKNOWN ->
                     "Pacemaker queries the fence device for its targets at run time. To check the targets, set a host list.";
-            case POWER_UNKNOWN ->
-                    "The power source of the host or fence device is unknown. To check it, connect each node's host to a PDU.";
             default -> null;
         });
     }

@@ -1,10 +1,12 @@
 package org.quorate.app.panel.fencing;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.geometry.Insets;
@@ -28,6 +30,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.app.document.Derived;
+import org.quorate.app.document.DesignSession;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
@@ -37,6 +40,7 @@ import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
 
@@ -50,10 +54,15 @@ public final class FencingPanel implements Panel {
     private final VBox foot = new VBox();
     private final Label empty = new Label("No cluster or remote nodes yet.");
     private final StackPane content = new StackPane();
+    private final Supplier<String> resultTitle;
+    private int tries;
+    private boolean hasResults;
 
     /// @param go selects an element and brings it into view
     /// @param setUp opens the "Set up fencing" dialog
-    public FencingPanel(Derived<?, Fenceability> fencing, CoverageCard coverage, Consumer<ElementId> go, Runnable setUp) {
+    public FencingPanel(DesignSession session, Derived<?, Fenceability> fencing, CoverageCard coverage, Consumer<ElementId> go,
+            Runnable setUp) {
+        resultTitle = () -> session.status().isPresent() ? "Result with all nodes up" : "Result";
         this.coverage = coverage;
         Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
         edit.setId("matrix-set-up");
@@ -99,30 +108,44 @@ public final class FencingPanel implements Panel {
         Map<Node, NodeFenceability> results = new HashMap<>();
         fencing.nodes().forEach(node -> results.put(node.row().node(), node));
         List<FencingMatrix.ByDevice> rows = matrix.byDevice().toList();
-        int tries = Math.max(1, rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1));
+        List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
+        tries = rows.stream().mapToInt(row -> row.ways().size()).max().orElse(0);
+        hasResults = results.isEmpty() || results.values().stream().anyMatch(node -> node.assurance() != Assurance.UNKNOWN);
+        addColumns();
+        rows.forEach(row -> add(row, Optional.ofNullable(results.get(row.node()))));
+        if (!guests.isEmpty()) {
+            addGuests(guests, results);
+        }
+        foot.getChildren().setAll(notes(fencing).stream().map(FencingPanel::legend).toList());
+        empty.setVisible(rows.isEmpty() && guests.isEmpty());
+        table.setVisible(!empty.isVisible());
+    }
+
+    private void addColumns() {
         table.getChildren().clear();
-        table.getColumnConstraints().clear();
-        table.getColumnConstraints().add(new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, 200));
+        table.getColumnConstraints().setAll(new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, 200));
+        table.add(Labels.of("Target", "column-title"), 0, 0);
         for (int i = 0; i <= tries; i++) {
             ColumnConstraints column = i < tries ? new ColumnConstraints() : new ColumnConstraints(80, 260, Double.MAX_VALUE);
             column.setHgrow(Priority.ALWAYS);
             table.getColumnConstraints().add(column);
+            if (i < tries || hasResults) {
+                table.add(Labels.of(i < tries ? "Level " + (i + 1) : resultTitle.get(), "column-title"), i + 1, 0);
+            }
         }
-        table.add(Labels.of("Target", "column-title"), 0, 0);
-        for (int i = 0; i < tries; i++) {
-            table.add(Labels.of("Level " + (i + 1), "column-title"), i + 1, 0);
+    }
+
+    /// States each missing fact once. The first line replaces a column of unknown results.
+    private List<String> notes(Fenceability fencing) {
+        List<String> notes = new ArrayList<>(fencing.matrix().byDevice().flatMap(row -> Stream.concat(Stream.of(row.verdict()),
+                row.ways().stream().map(FencingMatrix.Way::verdict))).flatMap(verdict -> verdict.reasons().stream())
+                .map(Verdict.Reason::cause).distinct().sorted().flatMap(cause -> Explanation.of(cause).stream()).toList());
+        if (!hasResults) {
+            notes.addFirst("Fencing is %s. %s".formatted(fencing.text(), notes.removeFirst()));
         }
-        table.add(Labels.of("Result", "column-title"), tries + 1, 0);
-        rows.forEach(row -> add(row, tries, Optional.ofNullable(results.get(row.node()))));
-        List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
-        if (!guests.isEmpty()) {
-            addGuests(guests, tries, results);
-        }
-        foot.getChildren().setAll(rows.stream().flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
-                .map(Verdict.Reason::cause).distinct().flatMap(cause -> Explanation.of(cause).stream()).map(FencingPanel::legend).toList());
-        matrix.openOrder().map(FencingPanel::legend).ifPresent(foot.getChildren()::add);
-        empty.setVisible(rows.isEmpty() && guests.isEmpty());
-        table.setVisible(!empty.isVisible());
+        fencing.missingFact().ifPresent(fact -> notes.add(fact + " To check this, connect hosts and BMCs to PDUs and switches."));
+        fencing.matrix().openOrder().ifPresent(notes::add);
+        return notes;
     }
 
     private static Label legend(String text) {
@@ -132,7 +155,7 @@ public final class FencingPanel implements Panel {
     }
 
     /// Begins a row with the line above it.
-    private int row(int tries) {
+    private int row() {
         int at = table.getRowCount();
         Region line = new Region();
         line.getStyleClass().add("matrix-line");
@@ -142,13 +165,17 @@ public final class FencingPanel implements Panel {
     }
 
     /// @param result empty for the only member of a cluster
-    private void add(FencingMatrix.ByDevice row, int tries, Optional<NodeFenceability> result) {
-        int at = row(tries);
+    private void add(FencingMatrix.ByDevice row, Optional<NodeFenceability> result) {
+        int at = row();
         table.add(target(row.node()), 0, at);
         for (int i = 0; i < row.ways().size(); i++) {
             table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
-        Label verdict = result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed"));
+        if (!hasResults) {
+            return;
+        }
+        Label verdict = result.map(node -> verdict(Mark.of(node.assurance()), node.brief()))
+                .orElseGet(() -> verdict(Mark.NONE, "not needed"));
         if (result.isPresent()) {
             Tooltip.install(verdict, new Tooltip("Click to see which level fences " + row.node().name() + " in each failure"));
             explainBy(verdict, () -> coverage.show(verdict, row.node()));
@@ -156,18 +183,22 @@ public final class FencingPanel implements Panel {
         table.add(verdict, tries + 1, at);
     }
 
-    private void addGuests(List<FencingMatrix.WithHost> guests, int tries, Map<Node, NodeFenceability> results) {
-        int at = row(tries);
+    private void addGuests(List<FencingMatrix.WithHost> guests, Map<Node, NodeFenceability> results) {
+        int at = row();
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
         Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
         target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
         table.add(target, 0, at);
-        table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
+        if (tries > 0) {
+            table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
+        }
         Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
-        Stream<Verdict.Kind> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
-                .flatMap(host -> Stream.ofNullable(results.get(host.node()))).map(NodeFenceability::kind);
-        Verdict.Kind kind = Stream.concat(Stream.of(worst.kind()), ofHosts).max(Verdict.Kind::compareTo).orElseThrow();
-        table.add(verdict(Mark.of(kind), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
+        Stream<Assurance> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
+                .flatMap(host -> Stream.ofNullable(results.get(host.node()))).map(NodeFenceability::assurance);
+        Assurance assurance = Stream.concat(Stream.of(Assurance.of(worst)), ofHosts).max(Assurance::compareTo).orElseThrow();
+        if (hasResults || !worst.isPossible()) {
+            table.add(verdict(Mark.of(assurance), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
+        }
     }
 
     private Button target(Node node) {
@@ -184,9 +215,14 @@ public final class FencingPanel implements Panel {
     }
 
     /// Devices of one try that must all succeed are joined by "+". A level is named where its number is not that of the try.
-    private static Region cell(Node node, FencingMatrix.Way way, int number) {
+    private Region cell(Node node, FencingMatrix.Way way, int number) {
         String devices = way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
-        Label name = new Label(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices, icon(way.verdict()));
+        Label name = new Label(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices);
+        Assurance assurance = Assurance.of(way.verdict());
+        boolean isExplainedBelow = assurance == Assurance.UNKNOWN && !hasResults;
+        if (!isExplainedBelow) {
+            name.setGraphic(Mark.of(assurance).icon());
+        }
         name.setMinWidth(Region.USE_PREF_SIZE);
         HBox cell = new HBox(8, name);
         if (!way.verdict().isPossible()) {
@@ -197,13 +233,13 @@ public final class FencingPanel implements Panel {
             lines.setAlignment(Pos.CENTER_LEFT);
             HBox.setHgrow(lines, Priority.ALWAYS);
             cell.getChildren().setAll(lines);
-        } else if (way.verdict().kind() != Verdict.Kind.WORKS) {
-            cell.getChildren().add(condition(way.verdict().text()));
+        } else if (assurance.compareTo(Assurance.HAS_DEVICE) > 0 && !isExplainedBelow) {
+            cell.getChildren().add(condition(Assurance.limit(way.verdict())));
         }
         Tooltip.install(cell, new Tooltip(devices + ": " + way.verdict().text()));
         cell.setAccessibleText("%s, %s: %s".formatted(node.name(), devices, way.verdict().text()));
         explainBy(cell, () -> Explanation.show(cell, node, way));
-        cell.getStyleClass().addAll("matrix-cell", Mark.of(way.verdict().kind()).style());
+        cell.getStyleClass().addAll("matrix-cell", isExplainedBelow ? "unknown" : Mark.of(assurance).style());
         return cell;
     }
 
@@ -245,6 +281,6 @@ public final class FencingPanel implements Panel {
     }
 
     public static FontIcon icon(Verdict verdict) {
-        return Mark.of(verdict.kind()).icon();
+        return Mark.of(Assurance.of(verdict)).icon();
     }
 }

@@ -2,13 +2,18 @@ package org.quorate.app.panel.quorum;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.geometry.HPos;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.document.Derived;
@@ -19,7 +24,9 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.WhenVisible;
+import org.quorate.app.widget.finding.Mark;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Titles;
 
@@ -27,27 +34,24 @@ import org.quorate.text.Titles;
 /// thing fails.
 public final class QuorumPanel implements Panel {
 
-    /// below this width there is no room for a column of options
-    private static final double NARROW = 900;
+    private static final double VOTES_WIDTH = 300;
 
     private final Consumer<ElementId> go;
+    private final Runnable addFile;
     private final Derived<Meaning, QuorumWords> words;
-    private final VBox votes = new VBox(12);
-    private final VBox losses = new VBox(6);
-    private final VBox options = new VBox(6);
-    private final HBox columns = new HBox();
-    private final ScrollPane scroll = new ScrollPane(columns);
+    private final VBox page = new VBox();
+    private final ScrollPane scroll = new ScrollPane(page);
 
-    /// @param go selects an element and brings it into view
-    public QuorumPanel(DesignSession session, Tasks tasks, Consumer<ElementId> go) {
+    /// @param go      selects an element and brings it into view
+    /// @param addFile imports corosync.conf into the design
+    public QuorumPanel(DesignSession session, Tasks tasks, Consumer<ElementId> go, Runnable addFile) {
         this.go = go;
-        columns.getStyleClass().add("quorum");
+        this.addFile = addFile;
+        page.getStyleClass().add("quorum");
         scroll.setId("quorum");
         scroll.setFitToWidth(true);
-        scroll.widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
-        votes.setMinWidth(Region.USE_PREF_SIZE);
-        words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts()), tasks.background(),
-                tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
+        words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts(), meaning.hasStatus()),
+                tasks.background(), tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
         words.listen(WhenVisible.by(scroll, () -> words.value().filter(_ -> !words.isStale()).ifPresent(this::show)));
     }
 
@@ -76,24 +80,43 @@ public final class QuorumPanel implements Panel {
     }
 
     private void show(QuorumWords words) {
-        Label verdict = new Label(words.verdict(), Icons.verdict(words.isQuorate()));
-        verdict.getStyleClass().add("verdict");
+        QuorumState state = words.state();
+        Label verdict = Labels.wrapped(words.verdict(), "verdict");
+        verdict.setGraphic(Mark.of(state).icon());
         verdict.setId("quorum-verdict");
-        votes.getChildren().setAll(verdict, VoteBlocks.of(words.votes()), arithmetic(words));
-        losses.getChildren().setAll(Labels.of("Quorum after one failure", "column-title"));
-        words.losses().forEach(loss -> losses.getChildren().add(loss(loss)));
-        if (words.losses().isEmpty()) {
-            losses.getChildren().add(new Label("No single failure in this design removes a vote."));
+        page.getChildren().setAll(verdict);
+        state.missingFile().map(this::missingFile).ifPresent(page.getChildren()::add);
+        if (state.kind() != QuorumState.Kind.NO_NODES) {
+            GridPane losses = losses(words);
+            HBox.setHgrow(losses, Priority.ALWAYS);
+            page.getChildren().add(new HBox(24, votes(words), losses));
         }
-        losses.getChildren().add(Labels.of("Simultaneous node failures", "column-title"));
-        words.counts().forEach(row -> losses.getChildren().add(row(row, new Label(row.lost()))));
-        options.getChildren().setAll(Labels.of("Active quorum options", "column-title"));
-        words.effects().forEach(effect -> options.getChildren().add(effect(effect)));
     }
 
-    /// The options stand below the votes where there is no room for a column of their own.
-    private void arrange(boolean narrow) {
-        columns.getChildren().setAll(narrow ? List.of(new VBox(12, votes, options), losses) : List.of(votes, losses, options));
+    private HBox missingFile(String assumption) {
+        Hyperlink add = new Hyperlink("Import corosync.conf…");
+        add.setId("quorum-add-file");
+        add.setMinWidth(Region.USE_PREF_SIZE);
+        add.setOnAction(_ -> addFile.run());
+        HBox line = new HBox(8, Labels.wrapped(assumption, "muted"), add);
+        line.setId("quorum-assumed");
+        line.setAlignment(Pos.CENTER_LEFT);
+        return line;
+    }
+
+    private static VBox votes(QuorumWords words) {
+        QuorumState state = words.state();
+        VBox column = new VBox(8);
+        column.setMinWidth(VOTES_WIDTH);
+        column.setPrefWidth(VOTES_WIDTH);
+        (state.absent().isEmpty() ? Optional.of(VoteBlocks.of(words.votes())) : state.tally().map(VoteBlocks::of))
+                .ifPresent(column.getChildren()::add);
+        column.getChildren().addAll(Labels.wrapped(String.join(" ", state.details())), arithmetic(words));
+        if (!words.effects().isEmpty()) {
+            column.getChildren().add(Labels.of(state.isAssumed() ? "Assumed quorum options" : "Active quorum options", "column-title"));
+            words.effects().forEach(effect -> column.getChildren().add(effect(effect)));
+        }
+        return column;
     }
 
     private static GridPane arithmetic(QuorumWords words) {
@@ -104,25 +127,44 @@ public final class QuorumPanel implements Panel {
         return table;
     }
 
-    private HBox loss(QuorumTable.Row loss) {
+    private GridPane losses(QuorumWords words) {
+        GridPane table = new GridPane(10, 4);
+        table.setId("quorum-losses");
+        table.getColumnConstraints().addAll(new ColumnConstraints(90, Region.USE_COMPUTED_SIZE, 200),
+                new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, Region.USE_PREF_SIZE),
+                new ColumnConstraints(60, 120, Double.MAX_VALUE, Priority.ALWAYS, HPos.LEFT, true));
+        if (words.table().tolerated().isEmpty()) {
+            addLine(table, Labels.wrapped("Further failures are not listed, because the computed votes already give no quorum.", "muted"));
+            return table;
+        }
+        addLine(table, Labels.of(words.state().absent().isEmpty() ? "Quorum after one failure" : "Quorum after one more failure",
+                "column-title"));
+        words.losses().forEach(loss -> addRow(table, link(loss), loss));
+        if (words.losses().isEmpty()) {
+            addLine(table, Labels.wrapped("No single failure in this design removes a vote."));
+        }
+        addLine(table, Labels.of("Simultaneous node failures", "column-title"));
+        words.counts().forEach(row -> addRow(table, new Label(row.lost()), row));
+        return table;
+    }
+
+    private Hyperlink link(QuorumTable.Row loss) {
         Hyperlink name = new Hyperlink(Titles.brief(loss.lost()));
         name.setMnemonicParsing(false);
         loss.element().ifPresent(element -> name.setOnAction(event -> go.accept(element)));
-        return row(loss, name);
+        return name;
     }
 
-    private static HBox row(QuorumTable.Row row, Labeled lost) {
-        // the same in each row: where there is little room, the reason gives way
-        lost.setMinWidth(130);
-        lost.setPrefWidth(130);
+    private static void addLine(GridPane table, Label line) {
+        table.add(line, 0, table.getRowCount(), GridPane.REMAINING, 1);
+    }
+
+    private static void addRow(GridPane table, Labeled lost, QuorumTable.Row row) {
         Label verdict = new Label(row.quorate() ? "keeps quorum" : "loses quorum", Icons.verdict(row.quorate()));
-        verdict.setMinWidth(Region.USE_PREF_SIZE);
-        return new HBox(8, lost, verdict, Labels.wrapped(row.reason(), "muted"));
+        table.addRow(table.getRowCount(), lost, verdict, Labels.wrapped(row.reason(), "muted"));
     }
 
     private static VBox effect(QuorumWords.Effect effect) {
-        Label text = Labels.wrapped(effect.effect());
-        text.setMaxWidth(300);
-        return new VBox(Labels.of(effect.option(), "mono"), text);
+        return new VBox(Labels.of(effect.option(), "mono"), Labels.wrapped(effect.effect()));
     }
 }

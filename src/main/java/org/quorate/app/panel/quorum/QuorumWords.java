@@ -2,43 +2,48 @@ package org.quorate.app.panel.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.quorum.QuorumTable;
-import org.quorate.text.Count;
 
 /// Votes and quorum in words and numbers, without anything visible.
 public final class QuorumWords {
 
     private final Votes votes;
     private final QuorumTable table;
-    private final boolean isKnown;
+    private final QuorumState state;
+    private final Optional<String> stateName;
 
     /// An option and what it does here.
     public record Effect(String option, String effect) {
     }
 
-    public QuorumWords(Facts facts) {
-        this.votes = facts.votes();
-        this.table = QuorumTable.of(facts);
-        this.isKnown = facts.origins().corosync();
+    /// @param hasStatus whether there are two states to tell apart
+    public QuorumWords(Facts facts, boolean hasStatus) {
+        votes = facts.votes();
+        state = QuorumState.of(facts);
+        table = state.table();
+        stateName = Optional.of(StartState.of(facts).name()).filter(_ -> hasStatus);
     }
 
-    public boolean isQuorate() {
-        return table.tolerated().isPresent();
+    public QuorumState state() {
+        return state;
+    }
+
+    public QuorumTable table() {
+        return table;
     }
 
     public Votes votes() {
         return votes;
     }
 
-    /// `Quorate: 7 cluster nodes may fail.`
+    /// `As found. Quorate: 2 of 3 votes, none spare.`
     public String verdict() {
-        if (votes.nodes().isEmpty()) {
-            return "There are no cluster nodes yet.";
-        }
-        return isQuorate() ? "Quorate: " + table.allowance() + (isKnown ? "." : ", assuming default corosync.conf settings.")
-                : "No quorum even with all nodes online: %d of the required %s.".formatted(votes.nodeVotes() + votes.device(), Count.of(votes.quorum(), "vote"));
+        return stateName.map(name -> name + ". ").orElse("") + state.headline();
     }
 
     /// Label and value, line by line.
@@ -78,9 +83,6 @@ public final class QuorumWords {
         }
         if (votes.lastManStanding()) {
             effects.add(new Effect("last_man_standing", "Expected votes are reduced when nodes leave one at a time."));
-        }
-        if (effects.isEmpty()) {
-            effects.add(new Effect("no options", "Quorum requires more than half of the expected votes."));
         }
         return effects;
     }

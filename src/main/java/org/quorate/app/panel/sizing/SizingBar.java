@@ -9,7 +9,6 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
@@ -132,15 +131,10 @@ public final class SizingBar extends HBox {
 
     private void show(Figures shown) {
         Sizing sizing = shown.sizing();
-        int total = step.isPresent() ? sizing.members() : sizing.memberLimit();
-        fill(members, value(shown.up(), sizing.members() > sizing.memberLimit()), note("of " + total), ticks(shown.up(), total));
-        if (sizing.votes().isEmpty()) {
-            fill(votes, value(SizingText.UNKNOWN), note("no corosync.conf"));
-        } else {
-            shown.tally().ifPresentOrElse(tally -> fill(votes, value(tally.votes().votes(), !tally.votes().quorate()),
-                    note("quorum: " + tally.votes().quorum()), VoteBlocks.compact(tally)),
-                    () -> fill(votes, value("0"), note("no member is up")));
-        }
+        fill(members, value(shown.up(), sizing.members() > sizing.memberLimit()),
+                note("of %d up; %d supported".formatted(sizing.members(), sizing.memberLimit())));
+        fill(votes, value(shown.tally().map(tally -> tally.votes().votes()).orElse(0), !shown.isQuorate()), note(shown.votesNote()));
+        shown.tally().map(VoteBlocks::compact).ifPresent(votes.getChildren()::add);
         sizing.load().ifPresentOrElse(load -> {
             showConnections(load.connections());
             fill(probes, value(load.probes().total(), false), note("on " + Count.of(load.probes().byNode().size(), "node")));
@@ -185,17 +179,6 @@ public final class SizingBar extends HBox {
 
     private static void fill(HBox row, Node... parts) {
         row.getChildren().setAll(parts);
-    }
-
-    private static HBox ticks(int filled, int total) {
-        HBox ticks = new HBox(2);
-        ticks.setAlignment(Pos.CENTER_LEFT);
-        for (int i = 0; i < total; i++) {
-            Region tick = new Region();
-            tick.getStyleClass().addAll(i < filled ? List.of("sizing-tick", "filled") : List.of("sizing-tick"));
-            ticks.getChildren().add(tick);
-        }
-        return ticks;
     }
 
     private static Label value(long number, boolean isError) {

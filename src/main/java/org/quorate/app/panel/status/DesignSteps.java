@@ -1,14 +1,13 @@
 package org.quorate.app.panel.status;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.UncabledQnetd;
-import org.quorate.analysis.Votes;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.addresses.Numbering;
@@ -25,7 +24,7 @@ import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
-import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -54,24 +53,12 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
     }
 
     private static StepState quorum(Facts facts) {
-        Destination panel = new Destination.Panel("quorum");
-        Votes votes = facts.votes();
-        if (votes.nodes().isEmpty()) {
-            return StepState.of(Mark.NONE, "no cluster nodes", panel);
-        }
-        if (!facts.origins().corosync()) {
-            return StepState.of(Mark.OPEN, "unknown", panel, "corosync.conf is missing.");
-        }
-        String share = votes.quorum() + " of " + Count.of(votes.expected(), "vote");
-        OptionalInt tolerated = QuorumTable.toleratedWithSbd(facts);
-        if (tolerated.isEmpty()) {
-            return StepState.of(Mark.FAILED, "never reached", panel, "Quorum needs " + share + ".");
-        }
-        if (tolerated.getAsInt() == 0) {
-            return StepState.of(Mark.OPEN, "no node may fail", panel, "Quorum needs " + share + ".");
-        }
-        return StepState.of(Mark.DONE, share + " needed", panel, Count.of(tolerated.getAsInt(), "cluster node") + " may fail.")
-                .withBrief(votes.quorum() + " of " + votes.expected() + " needed");
+        QuorumState quorum = QuorumState.of(facts);
+        List<String> details = new ArrayList<>(quorum.details());
+        quorum.missingFile().ifPresent(details::add);
+        String lost = quorum.kind() == QuorumState.Kind.LOST ? "lost: " : "";
+        String brief = quorum.kind() == QuorumState.Kind.NO_NODES ? quorum.brief() : lost + quorum.votes() + quorum.assumedMark();
+        return new StepState(Mark.of(quorum), lost + quorum.brief(), brief, details, new Destination.Panel("quorum"));
     }
 
     /// @param topology as it is drawn; that of the facts has inferred switches

@@ -5,12 +5,16 @@ import org.quorate.analysis.Verdict;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.drawing.state.LevelMark;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.quorum.state.QuorumState;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 
 /// The sign of a verdict. The shapes differ, so colour is never needed.
 public enum Mark {
 
     DONE("mdi2c-check-circle", "ok", "complete"),
+    /// A fence device whose power or cabling is not specified.
+    HAS_DEVICE("mdi2s-shield-half-full", "unknown", "has a fence device"),
     /// Unknown, incomplete or conditional.
     OPEN("mdi2h-help-circle-outline", "warning", "open"),
     FAILED("mdi2c-close-circle", "error", "failed"),
@@ -28,9 +32,15 @@ public enum Mark {
         this.spoken = spoken;
     }
 
+    /// For a verdict that depends on all missing data.
     public static Mark of(Verdict.Kind kind) {
-        return switch (LevelMark.of(kind)) {
+        return kind == Verdict.Kind.WORKS ? DONE : kind == Verdict.Kind.IMPOSSIBLE ? FAILED : OPEN;
+    }
+
+    public static Mark of(Assurance assurance) {
+        return switch (LevelMark.of(assurance)) {
             case WORKS -> DONE;
+            case HAS_DEVICE -> HAS_DEVICE;
             case OPEN -> OPEN;
             case BROKEN -> FAILED;
         };
@@ -38,6 +48,16 @@ public enum Mark {
 
     public static Mark of(Fenceability fencing) {
         return fencing.nodes().isEmpty() && fencing.failedGuests().isEmpty() ? NONE : of(fencing.kind());
+    }
+
+    /// An assumed result has no tick.
+    public static Mark of(QuorumState quorum) {
+        return switch (quorum.kind()) {
+            case NO_NODES -> NONE;
+            case SPARE -> quorum.isAssumed() ? OPEN : DONE;
+            case NO_SPARE, REPORTED -> OPEN;
+            case LOST -> FAILED;
+        };
     }
 
     public FontIcon icon() {
