@@ -103,7 +103,7 @@ public final class DesignerWindow {
     boolean isBusy() {
         return parts.modes().all().isBusy() || parts.modes().presentation().isBusy()
                 || !work.tasks().running().isEmpty() || work.check().isStale() || work.fencing().isStale()
-                || work.steps().isStale() || parts.area().panels().isBusy()
+                || work.steps().isStale() || work.found().isStale() || parts.area().panels().isBusy()
                 || work.goals().isBusy() || parts.area().views().shown().isBusy();
     }
 

@@ -15,6 +15,7 @@ import org.quorate.app.mode.Modes;
 import org.quorate.app.mode.lesson.LessonsMenu;
 import org.quorate.app.mode.present.PresentLayers;
 import org.quorate.app.mode.present.Presentation;
+import org.quorate.app.panel.status.FoundBar;
 import org.quorate.app.panel.status.StartStateSwitch;
 import org.quorate.app.panel.status.StatusItems;
 import org.quorate.app.panel.status.TodoList;
@@ -54,7 +55,7 @@ final class WindowScene {
         hasDesign.subscribe(actions::refresh);
         parts.pages().onStartPageProperty().subscribe(presentation::leave);
         compare.listen(presentation::leave);
-        root.setTop(new VBox(menus(parts, files).bar(system), toolbar(parts), parts.notices().bars()));
+        root.setTop(new VBox(menus(parts, files).bar(system), toolbar(parts), foundBar(parts), parts.notices().bars()));
         root.setBottom(statusBar);
         Scene scene = new Scene(top);
         Themes themes = parts.program().themes();
@@ -88,6 +89,15 @@ final class WindowScene {
         toolbar.visibleProperty().bind(parts.pages().onStartPageProperty().not());
         toolbar.managedProperty().bind(toolbar.visibleProperty());
         return toolbar;
+    }
+
+    private static FoundBar foundBar(WindowParts parts) {
+        FoundBar bar = new FoundBar(parts.work().session(), parts.work().found());
+        Modes modes = parts.modes().all();
+        Runnable update = () -> bar.setWanted(!parts.pages().onStartPageProperty().get() && modes.all().stream().noneMatch(Mode::isOn));
+        modes.listen(update);
+        parts.pages().onStartPageProperty().subscribe(update);
+        return bar;
     }
 
     private static StatusBar statusBar(WindowParts parts) {

@@ -21,6 +21,7 @@ import org.quorate.profile.Places;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.sweep.Fenceability;
 
 /// What a window works on, without anything visible: the design with its file, the selection, and what follows from the
@@ -32,9 +33,10 @@ import org.quorate.simulate.sweep.Fenceability;
 /// @param check  what the rules say
 /// @param steps  the verdicts on quorum, cables and addresses
 /// @param fencing whether every node can be fenced, and by what
+/// @param found  what is wrong in the state as found
 record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, FindingsVisibility sight,
                  Derived<Meaning, CheckResult> check, Derived<Meaning, DesignSteps> steps, Derived<Meaning, Fenceability> fencing,
-                 GoalTask goals) {
+                 Derived<Meaning, Optional<FoundState>> found, GoalTask goals) {
 
     static Workspace of(Program program) {
         DesignSession session = new DesignSession(Design.EMPTY, program.clock());
@@ -52,6 +54,7 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
                 check,
                 derived(session, tasks, seen, meaning -> DesignSteps.of(meaning.design(), meaning.facts())),
                 derived(session, tasks, seen, meaning -> Fenceability.of(meaning.facts())),
+                derived(session, tasks, seen, meaning -> FoundState.shown(meaning.facts())),
                 new GoalTask(session, tasks, check, checker, sight::isBlind, sight::of));
     }
 

@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.DisplayList;
@@ -65,9 +66,9 @@ public final class LegendFoot {
         LegendFoot foot = new LegendFoot(list);
         String revision = design.info().revision();
         foot.heading(title, (revision.isBlank() ? "" : "revision " + revision + ", ")
-                + StartState.of(scene.facts()).description().map("as designed, with %s"::formatted)
+                + Optional.of(StartState.of(scene.facts())).filter(StartState::isImported).map(state -> "state: " + state.caption())
                         .orElse(design.topology().cluster().validateWith().isPresent()
-                                ? "as designed, after a fresh start; the running cluster may differ" : "as designed"));
+                                ? "as designed, with all nodes up; the running cluster may differ" : "as designed"));
         foot.write(legend);
         Rect bounds = new Rect(foot.area.x(), foot.area.y(), foot.right - foot.area.x(), foot.y - foot.area.y());
         List<Group> groups = new ArrayList<>(list.groups());

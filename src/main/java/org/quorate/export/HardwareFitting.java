@@ -26,6 +26,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.text.Count;
 
 /// Fits the Hardware view into an area. It draws the arrangement of the window at the zoom at which the smallest text is
@@ -54,7 +55,7 @@ final class HardwareFitting {
         this.facts = facts;
         this.options = options;
         this.area = area;
-        placement = Placement.estimate(facts);
+        placement = StartState.of(facts).present();
         own = Scene.of(design, facts, placement);
         free = area.shortened(foot(HardwarePicture.legend(own, options)).map(group -> group.bounds().height()).orElse(0.0));
     }

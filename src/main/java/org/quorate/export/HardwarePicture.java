@@ -26,7 +26,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Draws the Hardware view at the picture's scale. A selection limits it to a [PictureSelection].
@@ -47,7 +47,7 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields, boole
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
-        Drawing drawing = drawing(Scene.of(design, facts, Placement.estimate(facts)), options);
+        Drawing drawing = drawing(Scene.of(design, facts, StartState.of(facts).present()), options);
         View view = View.at(Math.min(1, options.look().scale())).withSpare(step.isPresent());
         DisplayList list = selected(drawing, view, links(options), options.select());
         long objects = drawing.scene().arrangement().boxes().stream().filter(placed -> placed.id().isElement()).count();

@@ -45,6 +45,11 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
         return estimate(startable(facts));
     }
 
+    /// Where the views draw each instance: [StartState#present], or [#onceFenced] for a design without fencing.
+    public static Placement drawn(Facts facts) {
+        return StartState.of(startable(facts)).present();
+    }
+
     /// Whether views show a fresh start as if there were a fence device. An imported status is shown as it is.
     public static boolean assumesFencing(Facts facts) {
         return !StartState.of(facts).isImported() && estimate(facts).waitsForFencing();

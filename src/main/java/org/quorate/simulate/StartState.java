@@ -46,7 +46,17 @@ public final class StartState {
 
     /// The placement that views show for this state. As found, nothing is recovered yet; [Placement#estimate] is the result of that.
     public Placement present() {
-        return isImported() ? found().orElseThrow() : Placement.estimate(facts);
+        return showsFound() ? found().orElseThrow() : Placement.estimate(facts);
+    }
+
+    /// Whether views show the placement of the status. They show the effect of an edit instead, unless a recovery is pending.
+    public boolean showsFound() {
+        return isImported() && status.filter(known -> !known.isEdited() || recovery(known).hasFailure()).isPresent();
+    }
+
+    /// Names the state for a legend.
+    public String caption() {
+        return isImported() && !showsFound() ? AS_FOUND + ", with your changes applied" : name();
     }
 
     /// Where the status has each instance, even if a fresh start replaces it; empty without a status.

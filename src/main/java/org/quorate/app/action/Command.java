@@ -187,7 +187,7 @@ public enum Command {
     MAKE_HOST(CLUSTER, NONE, "Convert to host", "mdi2s-server-outline"),
 
     WHAT_IF_MODE(WHAT_IF, NONE, "What-if", "mdi2f-flask-outline", "F9"),
-    WHAT_IF_NOW(WHAT_IF, NONE, "Start from imported cluster status", "mdi2h-heart-pulse"),
+    WHAT_IF_NOW(WHAT_IF, NONE, "Show the cluster as found", "mdi2h-heart-pulse"),
     FAIL_SELECTION(WHAT_IF, NONE, "Simulate failure", "mdi2c-close-circle", "Shift+F9"),
     WHAT_IF_PLAY(WHAT_IF, NONE, "Play or pause", "mdi2p-play"),
     WHAT_IF_STEP(WHAT_IF, NONE, "Step forward", "mdi2s-step-forward"),

@@ -239,7 +239,7 @@ public final class DesignSession {
     }
 
     private Optional<Observed> chosenStatus() {
-        return Status.of(status.filter(_ -> !startsFresh));
+        return status.filter(_ -> !startsFresh).map(cib -> new Status(cib, false, design().topology() != read.topology()));
     }
 
     public void useStatus(boolean uses) {

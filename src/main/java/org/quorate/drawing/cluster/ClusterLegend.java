@@ -16,6 +16,7 @@ import org.quorate.drawing.state.Shield;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
@@ -61,9 +62,9 @@ final class ClusterLegend {
             rows.entry(PartitionFrames.description(i, partition), SAMPLE,
                     (sketch, x, y) -> sketch.add(new Shape.Frame(new Rect(x, y - 7, SAMPLE, 14), PartitionFrames.ink(partition), 2)));
         }
-        if (diagram.source() != Connections.Source.WHAT_IF && diagram.boxes().anyMatch(box -> box.kind() != Node.Kind.CLUSTER)) {
-            rows.entry("Placement: " + (diagram.source() == Connections.Source.IMPORTED ? "imported" : "predicted"), Icon.INFO,
-                    Token.MUTED);
+        boolean hasPlacement = diagram.boxes().anyMatch(box -> box.kind() != Node.Kind.CLUSTER);
+        if (diagram.source() == Connections.Source.IMPORTED || (diagram.source() == Connections.Source.PREDICTED && hasPlacement)) {
+            rows.entry("State: " + StartState.of(diagram.facts()).caption(), Icon.INFO, Token.MUTED);
         }
         return rows.group();
     }

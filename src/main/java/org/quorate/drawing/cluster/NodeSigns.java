@@ -43,11 +43,11 @@ final class NodeSigns {
             case DISABLED -> Icon.STOPPED;
             case NORMAL -> Icon.OK;
             case STANDBY, MAINTENANCE -> Icon.PAUSED;
-            case DOWN, UNREACHABLE, SERVICE_DOWN -> Icon.FAILED;
+            case DOWN, UNREACHABLE, SERVICE_DOWN, UNCLEAN -> Icon.FAILED;
             case FENCING, FENCED -> Icon.FENCED;
             case NOT_FENCED -> Icon.REFUSED;
-            case WAITING -> Icon.STOPPED;
-            case STARTING -> Icon.UNDER_WAY;
+            case WAITING, OFFLINE -> Icon.STOPPED;
+            case STARTING, PENDING -> Icon.UNDER_WAY;
             case ARRIVED, LEFT -> Icon.MOVED;
         };
     }

@@ -1,15 +1,10 @@
 package org.quorate.drawing.scene;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import org.quorate.drawing.state.FoundStandings;
 import org.quorate.drawing.state.Standing;
 import org.quorate.drawing.state.Standings;
 import org.quorate.layout.BoxId;
-import org.quorate.simulate.StartState;
 
 /// How everything stands in a what-if, and how it would stand after one event more.
 ///
@@ -45,16 +40,9 @@ public record Prospect(Standings now, Optional<Standings> then, boolean reserves
         return then.flatMap(standings -> standings.arrived(box)).filter(next -> !now.arrived(box).equals(Optional.of(next)));
     }
 
-    /// Marks the nodes that are out of service in an imported status.
+    /// Marks what is wrong in the state as found.
     public static Prospect atStart(Scene scene) {
-        Map<BoxId, Standing> states = new LinkedHashMap<>();
-        BiConsumer<String, Standing> mark = (name, standing) -> scene.facts().nodes().find(name)
-                .ifPresent(node -> states.put(BoxId.of(node.machine().orElse(node.element())), standing));
-        StartState.of(scene.facts()).imported().ifPresent(live -> {
-            live.standby().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "standby")));
-            live.maintenance().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "maintenance")));
-            live.down().forEach(name -> mark.accept(name, new Standing(Standing.State.FENCED, "down")));
-        });
-        return states.isEmpty() ? NONE : new Prospect(new Standings(states, Map.of(), List.of(), Set.of()), Optional.empty(), false, true);
+        Standings found = FoundStandings.of(scene.facts(), scene.arrangement());
+        return found.states().isEmpty() ? NONE : new Prospect(found, Optional.empty(), false, true);
     }
 }

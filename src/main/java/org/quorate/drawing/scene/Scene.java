@@ -26,6 +26,7 @@ import org.quorate.layout.Placed;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// What is drawn: a design with its facts, where things stand, and what was found.
@@ -79,7 +80,7 @@ public final class Scene {
     /// The same of a cluster that may have been seen running.
     public static Scene of(Design design, Optional<Observed> seen) {
         Facts facts = Facts.of(design.topology(), seen);
-        return of(design, facts, Placement.estimate(facts));
+        return of(design, facts, StartState.of(facts).present());
     }
 
     /// The same with resources where they are said to be.

@@ -153,6 +153,8 @@ final class BoxStates {
             case DOWN -> new Chip("down on " + before, "down", Tone.FAILED, Optional.empty());
             case UNAVAILABLE -> new Chip("unavailable on " + node, "unavailable", Tone.FAILED, instance.node());
             case BLOCKED -> new Chip("blocked on " + before, "blocked", Tone.FAILED, Optional.empty());
+            case FAILED -> new Chip("failed on " + before, "failed", Tone.FAILED, instance.node());
+            case UNCLEAN -> new Chip("unclean on " + before, "unclean", Tone.FAILED, instance.node());
             case STOPPED -> new Chip(before + " down", "1 down", Tone.FAILED, Optional.empty());
         };
     }
@@ -164,7 +166,7 @@ final class BoxStates {
             return phases.entrySet().stream().map(each -> Chip.of(each.getValue() + " " + each.getKey().word(), switch (each.getKey()) {
                 case RUNNING -> Tone.RUNNING;
                 case MOVED, RESTARTED, STARTING -> Tone.CHANGED;
-                case DOWN, BLOCKED, STOPPED, UNAVAILABLE -> Tone.FAILED;
+                case DOWN, BLOCKED, STOPPED, UNAVAILABLE, FAILED, UNCLEAN -> Tone.FAILED;
             })).toList();
         }
         Map<String, Long> nodes =

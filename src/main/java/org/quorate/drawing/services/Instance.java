@@ -4,7 +4,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundState;
+import org.quorate.simulate.found.InstanceTrouble;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -21,7 +25,7 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
     /// Describes the progress of an instance, in the words of a fold's chips.
     enum Phase {
         RUNNING("running"), MOVED("moved"), RESTARTED("restarted"), STARTING("restarting"), DOWN("down"), BLOCKED("blocked"),
-        STOPPED("stopped"), UNAVAILABLE("unavailable");
+        STOPPED("stopped"), UNAVAILABLE("unavailable"), FAILED("failed"), UNCLEAN("unclean");
 
         private final String word;
 
@@ -35,12 +39,30 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
     }
 
     /// Returns the instances by the names that `crm_simulate` gives them.
-    static Map<String, Instance> of(Placement placement) {
+    private static Map<String, Instance> of(Placement placement) {
         Map<String, Instance> instances = new LinkedHashMap<>();
         placement.nodes().forEach((name, node) -> instances.put(name,
                 new Instance(node, node, node.isPresent() ? Phase.RUNNING : Phase.STOPPED, placement.promoted().contains(name),
                         Optional.empty())));
         return instances;
+    }
+
+    /// The same, with the troubles of the state as found.
+    static Map<String, Instance> of(Placement placement, Facts facts) {
+        Map<String, Instance> instances = of(placement);
+        Map<String, InstanceTrouble> troubles =
+                FoundState.shown(facts).filter(_ -> StartState.of(facts).showsFound()).map(InstanceTrouble::of).orElse(Map.of());
+        troubles.forEach((name, trouble) -> instances.put(name,
+                new Instance(Optional.of(trouble.node()), placement.node(name), phase(trouble.kind()), false, Optional.empty())));
+        return instances;
+    }
+
+    private static Phase phase(InstanceTrouble.Kind trouble) {
+        return switch (trouble) {
+            case BLOCKED -> Phase.BLOCKED;
+            case FAILED -> Phase.FAILED;
+            case UNCLEAN -> Phase.UNCLEAN;
+        };
     }
 
     static Map<String, Instance> at(Snapshot snapshot) {

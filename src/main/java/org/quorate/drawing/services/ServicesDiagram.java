@@ -92,13 +92,13 @@ public final class ServicesDiagram implements LaidOut {
 
     public ServicesDiagram(Facts facts, List<Finding> found, ServiceOptions options, RowCache cache) {
         this.facts = facts;
-        placement = Placement.onceFenced(facts);
+        placement = Placement.drawn(facts);
         isImported = StartState.of(facts).isImported();
         outline = ServiceOutline.of(facts, placement, found, options);
         Sizes sizes = new Sizes(facts, outline, RootCauses.of(facts, placement));
         layout = ServiceLayout.of(outline, sizes, cache);
         findings = ServiceOutline.findings(facts, outline.graph(), found);
-        BoxStates states = new BoxStates(facts, Instance.of(placement), sizes.causes(), placement.unmanaged());
+        BoxStates states = new BoxStates(facts, Instance.of(placement, facts), sizes.causes(), placement.unmanaged());
         Abbreviations names = names(facts, outline);
         outline.graph().boxes().forEach(box -> layout.box(box.key()).ifPresent(
                 bounds -> boxes.put(box.key(), new BoxLook(box, bounds, sizes.content(box), states.of(box), findings(box), names))));
@@ -256,6 +256,6 @@ public final class ServicesDiagram implements LaidOut {
     }
 
     List<String> notes() {
-        return isImported ? Stream.concat(notes.stream(), Stream.of("Placement: imported")).toList() : notes;
+        return isImported ? Stream.concat(notes.stream(), Stream.of("State: " + StartState.of(facts).caption())).toList() : notes;
     }
 }

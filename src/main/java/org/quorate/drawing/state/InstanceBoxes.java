@@ -28,13 +28,17 @@ public final class InstanceBoxes {
     private final Map<String, Optional<String>> origins = new HashMap<>();
     private final Map<String, Optional<String>> observedStarts = new HashMap<>();
 
-    InstanceBoxes(Arrangement arrangement, Snapshot step) {
-        this.facts = step.facts();
+    InstanceBoxes(Arrangement arrangement, Facts facts) {
+        this.facts = facts;
         this.arrangement = arrangement;
         arrangement.find(BoxId.ROOT).orElseThrow().box().all().forEach(box -> {
             named.putIfAbsent(instanceName(box.id()), box.id());
             box.children().forEach(child -> parents.put(child.id(), box));
         });
+    }
+
+    InstanceBoxes(Arrangement arrangement, Snapshot step) {
+        this(arrangement, step.facts());
         (step.past().isEmpty() ? step.outcome() : step.past().getFirst()).fates().forEach(fate -> {
             if (step.isObserved()) {
                 origins.put(fate.instance(), arrangement.placement().nodes().getOrDefault(fate.instance(), fate.from()));
@@ -87,7 +91,11 @@ public final class InstanceBoxes {
 
     /// The box of an instance, which may be hidden. Connections and fence devices are not drawn on a node, and have none.
     Optional<BoxId> of(Fate fate) {
-        return Optional.ofNullable(named.get(fate.instance())).or(() -> facts.resources().find(fate.instance())
+        return of(fate.instance());
+    }
+
+    Optional<BoxId> of(String instance) {
+        return Optional.ofNullable(named.get(instance)).or(() -> facts.resources().find(instance)
                 .filter(resource -> !(resource instanceof Primitive each && (each.isFenceDevice() || each.isRemoteConnection())))
                 .flatMap(resource -> arrangement.instances(resource.id()).stream().findFirst()));
     }

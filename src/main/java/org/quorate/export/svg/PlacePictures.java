@@ -18,7 +18,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 
 /// Draws single sites and racks of the Hardware view in full detail, each with the switches that it uses.
 public final class PlacePictures {
@@ -31,7 +31,7 @@ public final class PlacePictures {
     public record Picture(String place, String svg, double width, double height) {}
 
     public PlacePictures(Design design, Facts facts) {
-        drawing = new Drawing(Scene.of(design, facts, Placement.estimate(facts)).withPortLabels(), new BundledFonts());
+        drawing = new Drawing(Scene.of(design, facts, StartState.of(facts).present()).withPortLabels(), new BundledFonts());
     }
 
     /// Whether a picture of the whole design at a scale lacks labels of ports.

@@ -4,6 +4,8 @@ package org.quorate.layout.cluster;
 public enum NodeActivity {
     NORMAL(""), STANDBY("Standby"), MAINTENANCE("Maintenance"), DOWN("Down"), UNREACHABLE("Unreachable"), FENCING("Fencing"),
     FENCED("Fenced"), NOT_FENCED("Not fenced"), WAITING("Waiting"), STARTING("Starting"), ARRIVED("Moved here"),
+    /// the conditions of a cluster status
+    UNCLEAN("Unclean"), OFFLINE("Offline"), PENDING("Pending"),
     /// the node works, but a service on it has lost its storage or its clients
     SERVICE_DOWN("Service down"),
     /// its connection, VM or bundle has `target-role=Stopped`
@@ -22,6 +24,6 @@ public enum NodeActivity {
     }
 
     public boolean isFailed() {
-        return this == DOWN || this == FENCING || this == FENCED || this == NOT_FENCED;
+        return this == DOWN || this == FENCING || this == FENCED || this == NOT_FENCED || this == UNCLEAN || this == OFFLINE;
     }
 }

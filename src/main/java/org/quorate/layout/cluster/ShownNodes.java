@@ -17,7 +17,8 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.DisabledResources;
-import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundState;
+import org.quorate.simulate.found.NodeCondition;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -55,14 +56,10 @@ public final class ShownNodes {
         Map<ElementId, List<Finding>> found = new HashMap<>();
         findings.stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> finding.subjects().forEach(id -> found.computeIfAbsent(id, _ -> new ArrayList<>()).add(finding)));
-        Map<String, NodeActivity> imported = new HashMap<>();
-        StartState.of(facts).imported().ifPresent(live -> {
-            live.standby().forEach(name -> imported.put(name, NodeActivity.STANDBY));
-            live.maintenance().forEach(name -> imported.put(name, NodeActivity.MAINTENANCE));
-            live.off().forEach(name -> imported.put(name, NodeActivity.DOWN));
-        });
+        Optional<FoundState> status = FoundState.shown(facts);
         BiFunction<Node, Optional<String>, ShownNode> shown = (node, holder) -> new ShownNode(node, holder,
-                imported.getOrDefault(node.name(), configured(facts, node)),
+                status.flatMap(known -> known.condition(node.name())).map(condition -> activity(node, condition))
+                        .orElseGet(() -> configured(facts, node)),
                 Stream.concat(Stream.of(node.element()), node.machine().stream()).flatMap(id -> found.getOrDefault(id, List.of()).stream())
                         .toList());
         return Stream.concat(facts.nodes().clusterNodes().stream().map(node -> shown.apply(node, Optional.empty())),
@@ -87,6 +84,18 @@ public final class ShownNodes {
                 .orElseGet(
                         () -> new Node(connection.node(), connection.kind() == Connection.Kind.REMOTE ? Node.Kind.REMOTE : Node.Kind.GUEST,
                                 connection.element(), Optional.empty()));
+    }
+
+    /// An offline guest node is a stopped VM, which the view lists as not connected.
+    private static NodeActivity activity(Node node, NodeCondition condition) {
+        return switch (condition) {
+            case ONLINE -> NodeActivity.NORMAL;
+            case STANDBY -> NodeActivity.STANDBY;
+            case MAINTENANCE -> NodeActivity.MAINTENANCE;
+            case PENDING -> NodeActivity.PENDING;
+            case OFFLINE -> node.kind() == Node.Kind.GUEST ? NodeActivity.NORMAL : NodeActivity.OFFLINE;
+            case UNCLEAN -> NodeActivity.UNCLEAN;
+        };
     }
 
     private static NodeActivity configured(Facts facts, Node node) {

@@ -44,6 +44,10 @@ final class FoundEntries {
 
     /// Names the worst kinds. A failure leaves no room for what can be intended.
     static String headline(List<FoundEntry> entries) {
+        return headline(entries, KINDS_IN_HEADLINE);
+    }
+
+    static String headline(List<FoundEntry> entries, int mostKinds) {
         if (entries.isEmpty()) {
             return "All nodes are online, and nothing has failed.";
         }
@@ -51,7 +55,7 @@ final class FoundEntries {
         List<String> sentences = new ArrayList<>();
         for (List<FoundEntry> alike : Groups.of(entries, FoundEntry::kind)) {
             Kind kind = alike.getFirst().kind();
-            if (sentences.size() < KINDS_IN_HEADLINE && kind.isFailure() == hasFailure) {
+            if (sentences.size() < mostKinds && kind.isFailure() == hasFailure) {
                 List<String> names = alike.stream().flatMap(entry -> entry.subjects().stream()).distinct().toList();
                 sentences.add(kind.sentence(names, NAMED_IN_HEADLINE));
             }

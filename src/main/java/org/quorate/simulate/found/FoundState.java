@@ -59,6 +59,11 @@ public final class FoundState {
         return start.recovery().map(recovery -> facts.keep(FoundState.class, () -> new FoundState(facts, start, recovery)));
     }
 
+    /// The same, but empty unless the views show the state as found.
+    public static Optional<FoundState> shown(Facts facts) {
+        return StartState.of(facts).isImported() ? of(facts) : Optional.empty();
+    }
+
     /// The same for a status that the facts of the design do not include. Each call computes it again.
     public static Optional<FoundState> of(Topology topology, Optional<XmlElement> cib) {
         return cib.isEmpty() ? Optional.empty() : of(Facts.of(topology, Status.of(cib)));
@@ -173,6 +178,11 @@ public final class FoundState {
     /// The worst entries in one line of up to three short sentences.
     public String headline() {
         return FoundEntries.headline(entries);
+    }
+
+    /// The same with every kind of failure, for a wide window.
+    public String fullHeadline() {
+        return hasFailure() ? FoundEntries.headline(entries, entries.size()) : headline();
     }
 
     String resource(String instance) {

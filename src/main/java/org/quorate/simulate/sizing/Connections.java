@@ -12,6 +12,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
@@ -45,8 +46,9 @@ public final class Connections {
         return facts.keep(Connections.class, () -> {
             StartState state = StartState.of(Placement.startable(facts));
             Startup start = state.startup();
+            Assignment placed = state.showsFound() ? state.recovery().orElseThrow().status().present() : start.assignment();
             return new Connections(facts, start.state().problem(), state.isImported() ? Source.IMPORTED : Source.PREDICTED,
-                    instance -> Optional.ofNullable(start.assignment().place(instance)).flatMap(Placed::runsOn));
+                    instance -> Optional.ofNullable(placed.place(instance)).flatMap(Placed::runsOn));
         });
     }
 

@@ -49,7 +49,7 @@ class ClusterWhatIfTest {
 
         assertThat(steps.stream().map(step -> node(step, "node1").activity()).distinct())
                 .containsExactly(NodeActivity.DOWN, NodeActivity.FENCING, NodeActivity.FENCED);
-        assertThat(steps.stream().map(step -> step.votes(node(step, "node1")).orElseThrow()).distinct()).containsExactly(1, 0);
+        assertThat(steps.stream().map(step -> step.votes(node(step, "node1"))).distinct()).containsExactly(1, 0);
         assertThat(steps.stream().map(step -> step.shield(node(step, "node1")).levels().stream().map(Shield.Level::mark).toList()
                 .indexOf(Shield.Mark.TRYING)).distinct()).containsExactly(-1, 0, 1, 2);
         assertThat(steps.getFirst().links()).allMatch(link -> link.broken().size() == 1);

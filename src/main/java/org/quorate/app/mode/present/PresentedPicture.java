@@ -21,7 +21,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Note;
 import org.quorate.model.VirtualMachine;
-import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 
 /// The diagram of a presentation, computed in the background.
 ///
@@ -47,7 +47,7 @@ record PresentedPicture(FittedPicture fitted, List<Rect> marked, List<ElementId>
         }
         Optional<Caption> explanation =
                 request.selection().reversed().stream().flatMap(id -> facts.topology().find(id).stream()).findFirst()
-                        .map(element -> new ObjectCaptions(facts, Placement.estimate(facts)).of(element));
+                        .map(element -> new ObjectCaptions(facts, StartState.of(facts).present()).of(element));
         return new PresentedPicture(fitted, targets(fitted, selected).stream().map(Target::bounds).toList(), stops(whole, facts),
                 explanation);
     }

@@ -12,6 +12,7 @@ import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Picture;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.state.FoundStandings;
 import org.quorate.drawing.state.Standings;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
@@ -60,15 +61,16 @@ final class CanvasProbe implements Probe {
 
     @Override
     public Optional<Snapshot> step() {
-        return playthrough.snapshot();
+        return playthrough.step();
     }
 
     private Standings standings(Picture picture) {
         Arrangement arrangement = picture.arrangement();
         if (arrangement != read) {
             read = arrangement;
-            standings = playthrough.snapshot().filter(_ -> picture.design().topology() == session.design().topology())
-                    .map(snapshot -> StandingsReading.at(arrangement, snapshot)).orElse(Standings.NONE);
+            standings = playthrough.step().filter(_ -> picture.design().topology() == session.design().topology())
+                    .map(snapshot -> StandingsReading.at(arrangement, snapshot))
+                    .orElseGet(() -> FoundStandings.of(picture.facts(), arrangement));
         }
         return standings;
     }

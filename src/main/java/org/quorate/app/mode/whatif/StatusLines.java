@@ -1,14 +1,17 @@
 package org.quorate.app.mode.whatif;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.app.panel.status.StatusItems.Line;
+import org.quorate.app.widget.finding.Mark;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.quorum.PartitionVotes;
-import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.quorum.Tally;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.quorum.state.QuorumState;
+import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Target;
@@ -29,8 +32,9 @@ final class StatusLines {
     static List<Line> of(Facts facts, Optional<Snapshot> snapshot, Runnable leads) {
         StatusLines lines = new StatusLines(Optional.of(leads));
         return List.of(new Line("What-if: the design is not changed", "mdi2f-flask-outline", "warning-icon", Optional.empty()),
-                lines.votes(facts.votes(), snapshot.map(Snapshot::votes).orElseGet(() -> VoteState.running(VoteRules.of(facts)))),
-                snapshot.map(lines::fencing).orElseGet(() -> lines.lostNodes(List.of())));
+                snapshot.map(now -> lines.votes(facts.votes(), now.votes(), QuorumState.of(facts).assumedMark()))
+                        .orElseGet(() -> lines.votes(QuorumState.of(facts))),
+                snapshot.map(lines::fencing).orElseGet(() -> lines.pending(FoundState.shown(facts).map(FoundState::fencing).orElse(List.of()))));
     }
 
     /// @param snapshot of a lab; empty while it boots
@@ -38,7 +42,7 @@ final class StatusLines {
         StatusLines lines = new StatusLines(Optional.empty());
         Line none = lines.line("", "", "unknown-icon");
         return List.of(lines.line(snapshot.isPresent() ? "Observed on real Pacemaker" : "The lab is starting", "mdi2s-server", "warning-icon"),
-                snapshot.map(now -> lines.votes(now.facts().votes(), now.votes())).orElse(none),
+                snapshot.map(now -> lines.votes(now.facts().votes(), now.votes(), "")).orElse(none),
                 snapshot.filter(now -> !now.targets().isEmpty()).map(lines::fencing).orElse(none));
     }
 
@@ -46,10 +50,23 @@ final class StatusLines {
         return new Line(text, icon, style, leads);
     }
 
-    private Line votes(Votes votes, VoteState state) {
-        Optional<PartitionVotes> best = state.partitions().stream().max(Comparator.comparing(PartitionVotes::quorate).thenComparing(PartitionVotes::votes));
+    private Line votes(QuorumState quorum) {
+        return line((quorum.isQuorate() ? "Quorate: " : "Quorum lost: ") + quorum.brief(), "mdi2s-scale-balance", Mark.of(quorum).style() + "-icon");
+    }
+
+    private Line pending(List<PendingFencing> fencing) {
+        long stuck = fencing.stream().filter(each -> !each.canSucceed()).count();
+        if (stuck > 0) {
+            return line("%d of %s cannot be fenced".formatted(stuck, Count.of(fencing.size(), "unclean node")), "mdi2s-shield-off-outline", "error-icon");
+        }
+        return fencing.isEmpty() ? lostNodes(List.of())
+                : line(Count.of(fencing.size(), "unclean node waits", "unclean nodes wait") + " for fencing", "mdi2s-shield-outline", "warning-icon");
+    }
+
+    private Line votes(Votes votes, VoteState state, String assumed) {
+        Optional<PartitionVotes> best = Tally.best(state).map(Tally::votes);
         int all = votes.nodeVotes() + votes.device();
-        return best.map(partition -> line("%s: %d of %s, %d required".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum()),
+        return best.map(partition -> line("%s: %d of %s, %d required%s".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum(), assumed),
                 "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: all cluster nodes are down", "mdi2s-scale-balance", "error-icon"));
     }
 
@@ -58,6 +75,10 @@ final class StatusLines {
         long self = targets.stream().map(Target::fencing).filter(snapshot.outcome()::isSelfFencing).count();
         if (self > 0 && snapshot.isCounted()) {
             return line(Count.of(self, "node self-fences", "nodes self-fence"), "mdi2s-shield-alert-outline", "error-icon");
+        }
+        int stuck = snapshot.outcome().after().stuck().size();
+        if (targets.isEmpty() && stuck > 0) {
+            return line(Count.of(stuck, "node stays", "nodes stay") + " unclean", "mdi2s-shield-off-outline", "error-icon");
         }
         return targets.isEmpty() && snapshot.isCounted() && !snapshot.outcome().isQuorate()
                 ? line("No node is fenced", "mdi2s-shield-off-outline", "warning-icon") : lostNodes(targets);

@@ -89,7 +89,8 @@ final class WhatIfBar extends HBox {
         boolean wide = getWidth() >= WIDE;
         List<Tried> tried = tried();
         int hidden = Math.max(0, tried.size() - (wide ? MOST : MOST_WHERE_NARROW));
-        sentence.getChildren().setAll(Labels.of(tried.isEmpty() ? "What if something fails%s?".formatted(playthrough.isFromNow() ? " now" : "") : playthrough.isFromNow() ? "From the imported status, what if" : "What if", "strong"));
+        sentence.getChildren().setAll(Labels.of(tried.isEmpty() ? playthrough.isFromNow() ? "As found: what if something fails?" : "What if something fails?"
+                : playthrough.isFromNow() ? "As found, after pending actions: what if" : "What if", "strong"));
         if (hidden > 0) {
             sentence.getChildren().add(earlier(tried.subList(0, hidden)));
         }

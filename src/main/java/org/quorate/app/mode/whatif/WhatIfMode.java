@@ -247,7 +247,7 @@ public final class WhatIfMode implements Mode {
         if (lab.isPresent()) {
             return StatusLines.observed(lab.get().step());
         }
-        return on ? StatusLines.of(playthrough.facts(), playthrough.snapshot(), () -> open.accept(consequences)) : List.of();
+        return on ? StatusLines.of(playthrough.facts(), playthrough.step(), () -> open.accept(consequences)) : List.of();
     }
 
     @Override
@@ -262,7 +262,7 @@ public final class WhatIfMode implements Mode {
 
     /// What crm_mon prints at the moment that is looked at.
     private Prediction prediction(DesignSession session) {
-        return playthrough.snapshot().map(snapshot -> new Prediction(List.of(playthrough.outcomes(), playthrough.now()),
+        return playthrough.step().map(snapshot -> new Prediction(List.of(playthrough.outcomes(), playthrough.now()),
                 StandingsReading.clock(snapshot.since() + snapshot.millis()) + " after the first event", () -> MomentStatus.of(snapshot))).orElseGet(() -> Prediction.of(session));
     }
 

@@ -91,7 +91,7 @@ public final class WhySection {
             placement.body.getChildren().addFirst(Labels.wrapped("No resource starts until the cluster has a fence device.", "muted"));
         }
         if (reply.isImported()) {
-            placement.body.getChildren().addFirst(Labels.wrapped("Placement: imported, after pending actions.", "muted"));
+            placement.body.getChildren().addFirst(Labels.wrapped("As found, after the pending actions.", "muted"));
         }
         reveal(promotion.section, false);
         explanation.promotion().ifPresent(answer -> {

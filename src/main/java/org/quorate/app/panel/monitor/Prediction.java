@@ -19,10 +19,10 @@ public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>
     public static Prediction of(DesignSession session) {
         Meaning meaning = session.meaning();
         StartState start = StartState.of(meaning.facts());
-        String moment =
-                start.isImported() ? "for the imported status, after pending actions" : "when this design is running with no failures";
+        String moment = start.showsFound() ? "for the cluster as found"
+                : start.isImported() ? "for the cluster as found, with your changes applied" : "when this design is running with no failures";
         return new Prediction(meaning, moment, () -> {
-            ClusterState state = start.startup().state();
+            ClusterState state = start.showsFound() ? start.recovery().orElseThrow().status().state() : start.startup().state();
             return CrmMon.of(state.problem(), CrmMon.present(state));
         });
     }

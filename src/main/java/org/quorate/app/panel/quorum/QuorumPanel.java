@@ -36,6 +36,7 @@ public final class QuorumPanel implements Panel {
 
     private static final double VOTES_WIDTH = 300;
 
+    private final DesignSession session;
     private final Consumer<ElementId> go;
     private final Runnable addFile;
     private final Derived<Meaning, QuorumWords> words;
@@ -45,12 +46,13 @@ public final class QuorumPanel implements Panel {
     /// @param go      selects an element and brings it into view
     /// @param addFile imports corosync.conf into the design
     public QuorumPanel(DesignSession session, Tasks tasks, Consumer<ElementId> go, Runnable addFile) {
+        this.session = session;
         this.go = go;
         this.addFile = addFile;
         page.getStyleClass().add("quorum");
         scroll.setId("quorum");
         scroll.setFitToWidth(true);
-        words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts(), meaning.hasStatus()),
+        words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts()),
                 tasks.background(), tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
         words.listen(WhenVisible.by(scroll, () -> words.value().filter(_ -> !words.isStale()).ifPresent(this::show)));
     }
@@ -81,7 +83,7 @@ public final class QuorumPanel implements Panel {
 
     private void show(QuorumWords words) {
         QuorumState state = words.state();
-        Label verdict = Labels.wrapped(words.verdict(), "verdict");
+        Label verdict = Labels.wrapped(words.verdict(session.status().isPresent()), "verdict");
         verdict.setGraphic(Mark.of(state).icon());
         verdict.setId("quorum-verdict");
         page.getChildren().setAll(verdict);

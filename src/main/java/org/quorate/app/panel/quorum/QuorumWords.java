@@ -2,12 +2,11 @@ package org.quorate.app.panel.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.simulate.StartState;
-import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.state.QuorumState;
 
 /// Votes and quorum in words and numbers, without anything visible.
 public final class QuorumWords {
@@ -15,18 +14,17 @@ public final class QuorumWords {
     private final Votes votes;
     private final QuorumTable table;
     private final QuorumState state;
-    private final Optional<String> stateName;
+    private final String stateName;
 
     /// An option and what it does here.
     public record Effect(String option, String effect) {
     }
 
-    /// @param hasStatus whether there are two states to tell apart
-    public QuorumWords(Facts facts, boolean hasStatus) {
+    public QuorumWords(Facts facts) {
         votes = facts.votes();
         state = QuorumState.of(facts);
         table = state.table();
-        stateName = Optional.of(StartState.of(facts).name()).filter(_ -> hasStatus);
+        stateName = StartState.of(facts).name();
     }
 
     public QuorumState state() {
@@ -42,8 +40,10 @@ public final class QuorumWords {
     }
 
     /// `As found. Quorate: 2 of 3 votes, none spare.`
-    public String verdict() {
-        return stateName.map(name -> name + ". ").orElse("") + state.headline();
+    ///
+    /// @param hasStatus whether there are two states to tell apart
+    public String verdict(boolean hasStatus) {
+        return (hasStatus ? stateName + ". " : "") + state.headline();
     }
 
     /// Label and value, line by line.

@@ -32,6 +32,7 @@ import org.quorate.app.widget.words.RoleWords;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.StartState;
 import org.quorate.text.Names;
 
 /// Shows for the selected node which daemons run there and who talks to whom, beside an example of each other kind of node. Computed only
@@ -113,7 +114,7 @@ public final class StackPanel implements Panel {
         Meaning meaning = session.meaning();
         if (scroll.getScene() != null && meaning != placed) {
             placed = meaning;
-            placing.run(() -> Placement.estimate(meaning.facts()), answer -> {
+            placing.run(() -> StartState.of(meaning.facts()).present(), answer -> {
                 placement = answer;
                 show();
             });

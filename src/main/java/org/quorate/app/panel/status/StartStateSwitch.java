@@ -7,6 +7,7 @@ import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Action;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Hints;
+import org.quorate.simulate.StartState;
 
 /// Names the state that all views show, and switches it. Hidden if no status was imported.
 public final class StartStateSwitch extends StackPane {
@@ -23,12 +24,12 @@ public final class StartStateSwitch extends StackPane {
             item.setOnAction(_ -> session.useStatus(imported));
             button.getItems().add(item);
         }
-        Hints.on(button, "The state for all views and predictions. The imported status includes its pending actions.");
+        Hints.on(button, "The state for all views, quorum and predictions. Findings and goals are about the design.");
         managedProperty().bind(button.visibleProperty());
         getChildren().add(button);
     }
 
     private static String label(boolean imported) {
-        return imported ? "Imported status" : "Fresh start";
+        return imported ? StartState.AS_FOUND : StartState.ALL_NODES_UP;
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.cib.XmlElement;
+import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Reason;
@@ -49,6 +50,11 @@ public final class PendingRecovery {
 
     public List<PendingFencing> fencing() {
         return fencing;
+    }
+
+    /// Whether a node waits for fencing, or an operation has failed and is not yet recovered.
+    public boolean hasFailure() {
+        return !fencing.isEmpty() || status.failures().stream().anyMatch(FailedOperation::isCurrent);
     }
 
     /// Completes the recovery as far as its fencing can succeed. Without fencing, Pacemaker takes a lost node for stopped.

@@ -8,7 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Verdict;
 import org.quorate.app.TestWindow;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.fencing.Coverage;
@@ -18,14 +17,15 @@ import org.quorate.compose.table.Table;
 import org.quorate.drawing.state.LevelMark;
 import org.quorate.drawing.state.Shield;
 import org.quorate.model.Design;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.NodeFencing;
 
 /// A fencing level has the same mark wherever it is shown.
 class OneMarkTest {
 
     @ParameterizedTest
-    @EnumSource(Verdict.Kind.class)
-    void controlsAndDrawingsUseTheSameIcon(Verdict.Kind kind) {
+    @EnumSource(Assurance.class)
+    void controlsAndDrawingsUseTheSameIcon(Assurance kind) {
         assertThat(Mark.of(kind).code()).endsWith("-" + LevelMark.of(kind).icon.glyph());
     }
 

@@ -10,6 +10,7 @@ import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.quorum.Margin;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.quorum.Tally;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
@@ -53,7 +54,8 @@ final class Ballots {
 
     private static List<String> lines(Snapshot snapshot, Tally tally) {
         List<String> lines = new ArrayList<>();
-        String votes = "%s, %d required".formatted(Count.of(tally.votes().votes(), "vote"), tally.votes().quorum());
+        QuorumState start = QuorumState.of(snapshot.facts());
+        String votes = "%s, %d required%s".formatted(Count.of(tally.votes().votes(), "vote"), tally.votes().quorum(), start.assumedMark());
         OptionalInt margin = Margin.of(snapshot.facts(), snapshot.votes(), tally.votes().nodes().getFirst());
         boolean parted = snapshot.votes().partitions().size() > 1;
         lines.add("%s%s.%s".formatted(parted ? "" : nodes(tally) + ": ", votes, margin.isPresent() ? " " + may(margin.getAsInt()) : ""));
@@ -69,6 +71,7 @@ final class Ballots {
         } else if (!acts(snapshot, tally)) {
             lines.add("This partition cannot start resources.");
         }
+        start.dispute().ifPresent(lines::add);
         return lines;
     }
 

@@ -14,6 +14,7 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.reach.CutFlow;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// What follows, at the moment that is looked at, row by row.
 ///
@@ -34,7 +35,10 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
         cutFlows().ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
         rows.addAll(Fences.of(snapshot));
-        if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
+        List<String> stuck = List.copyOf(outcome.after().stuck());
+        if (snapshot.targets().isEmpty() && !stuck.isEmpty()) {
+            rows.add(new Verdict(Sign.ERROR, Names.listed(stuck, MOST_REASONS) + Count.form(stuck.size(), " stays", " stay") + " unclean", List.of()));
+        } else if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
             rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, "No node needs fencing", List.of())
                     : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));
         }

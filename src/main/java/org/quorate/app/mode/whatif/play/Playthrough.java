@@ -18,6 +18,7 @@ import org.quorate.model.Design;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.Outcome;
@@ -180,6 +181,17 @@ public final class Playthrough {
         Moment moment = moments.get(now);
         List<CutFlow> cut = covered.isPresent() ? List.of() : cutFlows.get(moment.outcome());
         return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical(), () -> cut));
+    }
+
+    /// The cluster as found, while the moment that is looked at precedes all events.
+    public Optional<FoundState> found() {
+        boolean isBeforeEvents = moments.isEmpty() || outcomes.get(moments.get(now).outcome()).events().isEmpty();
+        return isBeforeEvents ? FoundState.shown(facts()) : Optional.empty();
+    }
+
+    /// The [#snapshot] for the views, which show the cluster as found until the first event.
+    public Optional<Snapshot> step() {
+        return found().isPresent() ? Optional.empty() : snapshot();
     }
 
     /// Of the outcome that is looked at; empty while a part of it is covered, or when it has no events.

@@ -40,7 +40,7 @@ public final class ScenarioEdits {
             return;
         }
         if (playthrough.isFromNow()) {
-            dialogs.tell("Cannot save this simulation as a scenario.", "A scenario begins with a fresh start. Choose Fresh start in the status bar.");
+            dialogs.tell("Cannot save this simulation as a scenario.", "A scenario begins with all nodes up. Choose All nodes up in the status bar.");
             return;
         }
         dialogs.ask("Save as scenario", "Scenario name", "Save").map(String::strip).filter(name -> !name.isEmpty()).ifPresent(name -> {

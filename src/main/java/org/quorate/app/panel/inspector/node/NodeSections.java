@@ -11,6 +11,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.app.action.Actions;
@@ -27,6 +28,8 @@ import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundEntry;
 
 /// The sections "Fencing levels" and "If the node fails", and apart from them "Connections". Computes their content in the background.
 public final class NodeSections extends VBox {
@@ -37,6 +40,7 @@ public final class NodeSections extends VBox {
     private final Actions actions;
     private final Consumer<ElementId> go;
     private final Newest asking;
+    private final VBox found = new VBox(4);
     private final VBox peers = new VBox(6);
     private final VBox levels = new VBox(4);
     private final VBox effects = new VBox(4);
@@ -67,10 +71,11 @@ public final class NodeSections extends VBox {
         peers.setId("node-connections");
         levels.setId("node-levels");
         effects.setId("node-failure");
-        getChildren().addAll(fencing, failure);
+        found.setId("node-found");
+        getChildren().addAll(found, fencing, failure);
         connections.visibleProperty().bind(visibleProperty());
         connections.managedProperty().bind(managedProperty());
-        List.of(fencing, failure, setUp).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        List.of(found, fencing, failure, setUp).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         getChildren().forEach(section -> ((Region) section).setMinHeight(USE_PREF_SIZE));
     }
 
@@ -123,12 +128,20 @@ public final class NodeSections extends VBox {
         }
         showPeers(summary.peers(), FIRST_PEERS);
         levels.getChildren().setAll(summary.levels().stream().map(NodeSections::level).toList());
-        if (summary.levels().isEmpty()) {
+        if (summary.levels().isEmpty() || session.status().isPresent()) {
             levels.getChildren().add(Labels.wrapped(summary.fencing(), "muted"));
         }
+        found.getChildren().setAll(summary.found().stream().map(NodeSections::found).toList());
+        found.setVisible(!summary.found().isEmpty());
+        failure.note(session.status().isPresent() ? StartState.of(session.facts()).name() : "");
         failure.title("If %s fails".formatted(summary.name()));
         effects.getChildren()
                 .setAll(summary.effects().stream().map(each -> new HBox(8, Icons.of(each.icon()), Labels.wrapped(each.text()))).toList());
+    }
+
+    private static HBox found(FoundEntry entry) {
+        FontIcon icon = entry.kind().isFailure() ? Icons.of("mdi2a-alert-octagon", "error-icon") : Icons.of("mdi2i-information-outline");
+        return new HBox(8, icon, Labels.wrapped(StartState.AS_FOUND + ": " + entry.text()));
     }
 
     private void showPeers(List<NodeSummary.Peer> all, int limit) {

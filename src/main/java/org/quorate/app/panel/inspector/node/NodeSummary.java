@@ -19,8 +19,14 @@ import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundEntry;
+import org.quorate.simulate.found.FoundState;
+import org.quorate.simulate.found.NodeCondition;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
@@ -33,7 +39,9 @@ import org.quorate.text.Count;
 /// The content of a node's sections. Computing it runs the scheduler.
 ///
 /// @param note the number of connections and the origin of their placement
-record NodeSummary(String name, String note, List<Peer> peers, List<Level> levels, String fencing, List<Effect> effects) {
+/// @param found what is wrong with the node in the state as found
+record NodeSummary(String name, String note, List<Peer> peers, List<Level> levels, String fencing, List<Effect> effects,
+        List<FoundEntry> found) {
 
     /// The node at the other end of a connection.
     record Peer(String name, ElementId element, String detail) {
@@ -49,7 +57,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         Facts facts = meaning.facts();
         Connections connections = Connections.of(facts);
         List<Peer> peers = peers(facts, connections, node);
-        String source = connections.source() == Connections.Source.IMPORTED ? "imported" : "predicted";
+        String source = connections.source() == Connections.Source.IMPORTED ? "as found" : "predicted";
         String count = node.isClusterNode() ? peers.size() + ", " : peers.isEmpty() ? "not connected, " : "";
         FencingMatrix.Row row = facts.fencingMatrix().row(node.name()).orElseThrow();
         return new NodeSummary(node.name(), facts.origins().cib() ? count + source : "Unknown", peers,
@@ -57,9 +65,16 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                         ? NodeFencing.rowOf(facts, own).ways().stream().map(way -> level(facts, way)).toList()
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
-                        : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + NodeFenceability.of(facts, own).text() + "."
+                        : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + fencing(NodeFenceability.of(facts, own)) + "."
                         : row.verdict().text(),
-                effects(facts, WhatIf.of(facts), node));
+                effects(facts, WhatIf.of(facts), node),
+                FoundState.shown(facts).stream().flatMap(state -> state.entries().stream())
+                        .filter(entry -> entry.kind().isAboutNodes() && entry.subjects().contains(node.name()))
+                        .map(entry -> new FoundEntry(entry.kind(), List.of(node.name()), entry.detail())).toList());
+    }
+
+    private static String fencing(NodeFenceability answer) {
+        return answer.assurance() == Assurance.UNKNOWN ? "has unconfirmed fencing (%s)".formatted(answer.brief()) : answer.brief();
     }
 
     private static List<Peer> peers(Facts facts, Connections connections, Node node) {
@@ -90,6 +105,12 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         if (whatIf.refusal().isPresent()) {
             return List.of(new Effect("mdi2a-alert-octagon", whatIf.refusal().get() + "."));
         }
+        Optional<NodeCondition> out = FoundState.shown(facts).flatMap(found -> found.condition(node.name()))
+                .filter(condition -> condition == NodeCondition.UNCLEAN || condition == NodeCondition.OFFLINE);
+        if (out.isPresent()) {
+            return List.of(new Effect("mdi2i-information-outline",
+                    "%s is already %s. Choose %s to predict its failure.".formatted(node.name(), out.get().word(), StartState.ALL_NODES_UP)));
+        }
         Outcome outcome =
                 Predictions.of(whatIf).next(whatIf.running(),
                         List.of(UsualFailure.of(facts, Part.of(node.machine().orElse(node.element())))));
@@ -118,9 +139,9 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
 
     private static String quorum(Facts facts, Outcome outcome) {
         int votes = outcome.partitions().stream().mapToInt(PartitionOutcome::votes).max().orElse(0);
-        return !facts.origins().corosync() ? "Quorum is unknown without corosync.conf. The impact assumes default options."
-                : "Quorum is %s: %d of %s.".formatted(outcome.isQuorate() ? "kept" : "lost", votes,
-                        Count.of(facts.votes().expected(), "vote"));
+        QuorumState quorum = QuorumState.of(facts);
+        return "Quorum is %s: %d of %s%s.".formatted(outcome.isQuorate() ? "kept" : "lost", votes, Count.of(quorum.total(), "vote"),
+                quorum.assumedMark());
     }
 
     private static Optional<Effect> effect(List<Connection> held, Predicate<Connection> which, String icon, String one, String many) {

@@ -31,7 +31,7 @@ final class NeededFlows {
 
     NeededFlows(Facts facts) {
         this.facts = facts;
-        Placement.onceFenced(facts).nodes().forEach((instance, node) -> node.ifPresent(name -> placement.put(instance, name)));
+        Placement.drawn(facts).nodes().forEach((instance, node) -> node.ifPresent(name -> placement.put(instance, name)));
     }
 
     static boolean appliesTo(Element element, Facts facts) {

@@ -33,6 +33,7 @@ public final class Picture {
     private final PreviousPositions seats;
     private final ZoomedArrangement full;
     private @Nullable Picture labelled;
+    private @Nullable ZoomedArrangement recovered;
 
     private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
         this(design, facts, seats, before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
@@ -49,7 +50,7 @@ public final class Picture {
 
     private static Picture arranged(Design design, Facts facts, Optional<Picture> earlier) {
         PreviousPositions before = earlier.map(picture -> picture.seats).orElse(PreviousPositions.NONE);
-        Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts)), design.diagram(), before);
+        Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.drawn(facts)), design.diagram(), before);
         return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()), earlier);
     }
 
@@ -73,7 +74,17 @@ public final class Picture {
 
     /// The same with each resource on the node that it has at a what-if step.
     Picture at(Snapshot step) {
-        return new Picture(design, facts, seats, full.at(step));
+        return new Picture(design, facts, seats, afterRecovery().at(step));
+    }
+
+    /// Predictions begin after the pending actions of a status.
+    private synchronized ZoomedArrangement afterRecovery() {
+        if (recovered == null) {
+            Placement start = Placement.onceFenced(facts);
+            recovered = start.nodes().equals(Placement.drawn(facts).nodes()) ? full
+                    : full.next(Packing.arrange(Containment.of(design, facts, start), design.diagram(), seats), design.topology(), facts);
+        }
+        return recovered;
     }
 
     /// The picture of a design that was shown before, as it was.
