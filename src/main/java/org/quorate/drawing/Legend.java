@@ -161,9 +161,10 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.UPLINK, arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink")),
                 Map.entry(Kind.BETWEEN_SITES, betweenSites()),
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
-                Map.entry(Kind.SHIELD_GAP, shield(Shield.State.HAS_DEVICE, "has a fence device; power or cabling not specified")),
+                Map.entry(Kind.SHIELD, shield(Shield.State.HAS_DEVICE, "has a fence device; power or cabling not specified")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
-                Map.entry(Kind.SHIELD_GAP, unknownShield()), Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
+                Map.entry(Kind.SHIELD_GAP, shield(Shield.State.UNKNOWN, "fencing is unknown")),
+                Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
                 Map.entry(Kind.FEED, feed(new FeedLetter("A"), "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
                 .filter(each -> isThere.test(each.getKey())).map(Map.Entry::getValue).toList());
     }
@@ -229,10 +230,6 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     private static Entry shield(Shield.State state, String text) {
         return entry(pen -> pen.icon(12, 1, 16, NodeShield.icon(state), state.ink), text);
-    }
-
-    private static Entry unknownShield() {
-        return entry(pen -> NodeShield.sign(Shield.State.UNKNOWN, 12, 1, 16, pen), "fencing is unknown");
     }
 
     private static Entry trunk() {

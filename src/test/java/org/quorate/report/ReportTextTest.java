@@ -548,7 +548,7 @@ class ReportTextTest {
     @Test
     void theLegendHasOnlyWhatIsDrawn() throws UnusableFileException {
         assertThat(report(imported(PAIR.formatted("b"))))
-                .contains(">fencing is unknown<", ">as designed, after a fresh start; the running cluster may differ<")
+                .contains(">fencing is unknown<", ">as designed, with all nodes up; the running cluster may differ<")
                 .doesNotContain(">remote node<", ">power feed<", ">fencing levels<");
     }
 

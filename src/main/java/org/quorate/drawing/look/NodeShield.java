@@ -90,8 +90,10 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         return new Rect(right - text - SIGN, top(card), text + SIGN, SIGN);
     }
 
+    /// One device outside the levels has no number. Without a tick, it is named instead.
     private boolean hasLevels() {
-        return shield.state() != Shield.State.NONE
+        boolean isLoneDevice = shield.levels().size() == 1 && shield.levels().getFirst().way().level().isEmpty();
+        return shield.state() != Shield.State.NONE && !(isLoneDevice && shield.state() == Shield.State.HAS_DEVICE)
                 && shield.levels().stream().anyMatch(level -> !level.way().verdict().has(Verdict.Cause.TARGETS_UNKNOWN));
     }
 
@@ -100,17 +102,14 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
             case NONE -> "no fencing";
             case UNKNOWN -> "unknown";
             case SINGLE -> "not needed";
-            case WORKS, HAS_DEVICE, AS_HOST, LIMITED -> "";
+            case HAS_DEVICE -> "has device";
+            case WORKS, AS_HOST, LIMITED -> "";
         };
     }
 
     /// Returns the icon of a state. On a card, each one is a shield.
     public static Icon icon(Shield.State state) {
-        return switch (state) {
-            case NONE -> Icon.NO_FENCING;
-            case UNKNOWN -> Icon.FENCE_DEVICE;
-            case WORKS, HAS_DEVICE, AS_HOST, LIMITED, SINGLE -> state.icon;
-        };
+        return state == Shield.State.NONE ? Icon.NO_FENCING : state.icon;
     }
 
     /// Draws it on its card, and returns where it begins.
@@ -129,14 +128,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
 
     /// Draws the shield without its levels.
     void sign(double x, double y, double size, Pen pen) {
-        sign(shield.state(), x, y, size, pen);
-    }
-
-    public static void sign(Shield.State state, double x, double y, double size, Pen pen) {
-        pen.icon(x, y, size, icon(state), state.ink);
-        if (state == Shield.State.UNKNOWN) {
-            pen.icon(x + size * 0.22, y + size * 0.19, size * 0.56, Icon.QUESTION, state.ink);
-        }
+        pen.icon(x, y, size, icon(shield.state()), shield.state().ink);
     }
 
     /// A broken or conditional level has its mark in place of its number.

@@ -52,9 +52,12 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
         Map<String, Instance> instances = of(placement);
         Map<String, InstanceTrouble> troubles =
                 FoundState.shown(facts).filter(_ -> StartState.of(facts).showsFound()).map(InstanceTrouble::of).orElse(Map.of());
-        troubles.forEach((name, trouble) -> instances.put(name,
-                new Instance(Optional.of(trouble.node()), placement.node(name), phase(trouble.kind()), false, Optional.empty())));
+        troubles.forEach((name, trouble) -> instances.put(name, troubled(trouble, placement.node(name))));
         return instances;
+    }
+
+    private static Instance troubled(InstanceTrouble trouble, Optional<String> node) {
+        return new Instance(Optional.of(trouble.node()), node, phase(trouble.kind()), false, Optional.empty());
     }
 
     private static Phase phase(InstanceTrouble.Kind trouble) {
@@ -85,6 +88,8 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
             instances.put(fate.instance(), new Instance(before, node, phase, run.isPromoted(),
                     now.downtime(fate).filter(_ -> (settled || starting) && phase != Phase.UNAVAILABLE)));
         }
+        InstanceTrouble.blockedOn(snapshot.stillUnclean(), snapshot.facts())
+                .forEach((name, trouble) -> instances.put(name, troubled(trouble, Optional.empty())));
         return instances;
     }
 

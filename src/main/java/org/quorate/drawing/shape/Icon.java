@@ -25,7 +25,7 @@ public enum Icon {
     HAS_FENCE_DEVICE("shield-half-full", 0xF0780),
     FENCING_LIMITED("shield-alert-outline", 0xF0ECD),
     NO_FENCING("shield-off-outline", 0xF099C),
-    QUESTION("help", 0xF02D6),
+    FENCING_UNKNOWN("shield-search", 0xF0D9A),
     QUORUM_DEVICE("scale-balance", 0xF05D1),
     LOCATION("pin-outline", 0xF0931),
     TICKET("ticket-outline", 0xF0913),

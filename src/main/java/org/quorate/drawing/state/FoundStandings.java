@@ -17,6 +17,8 @@ import org.quorate.simulate.found.InstanceTrouble;
 /// Marks the nodes and resources of the Hardware view as the cluster status reports them.
 public final class FoundStandings {
 
+    static final Standing UNFENCEABLE = new Standing(State.UNFENCEABLE, "unclean, cannot be fenced", "unclean");
+
     private FoundStandings() {
     }
 
@@ -48,7 +50,7 @@ public final class FoundStandings {
             case STANDBY, MAINTENANCE, PENDING -> new Standing(State.RESTING, condition.word());
             case UNCLEAN -> found.fencing(node.name()).orElseThrow().canSucceed()
                     ? new Standing(State.DEAD, "unclean, waits for fencing", condition.word())
-                    : new Standing(State.UNFENCEABLE, "unclean, cannot be fenced", condition.word());
+                    : UNFENCEABLE;
         });
     }
 }

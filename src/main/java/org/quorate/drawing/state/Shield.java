@@ -21,7 +21,7 @@ public record Shield(State state, List<Level> levels, String reason) {
         WORKS(Icon.FENCING_WORKS, Token.OK, "Fenceable"), SINGLE(Icon.FENCE_DEVICE, Token.MUTED, "Only member"),
         HAS_DEVICE(Icon.HAS_FENCE_DEVICE, Token.FENCE, "Has a device"),
         /// A guest node whose host is not known to be fenceable. The host has the mark.
-        AS_HOST(Icon.FENCE_DEVICE, Token.MUTED, "As its host"), UNKNOWN(Icon.UNKNOWN, Token.MUTED, "Unknown"),
+        AS_HOST(Icon.FENCE_DEVICE, Token.MUTED, "As its host"), UNKNOWN(Icon.FENCING_UNKNOWN, Token.MUTED, "Unknown"),
         LIMITED(Icon.FENCING_LIMITED, Token.WARNING, "Limited"), NONE(Icon.ERROR, Token.ERROR, "No fencing");
 
         public final Icon icon;
@@ -38,7 +38,7 @@ public record Shield(State state, List<Level> levels, String reason) {
     public enum Mark {
         PLAIN, OPEN, BROKEN, FAILED, TRYING, SUCCEEDED;
 
-        /// The shield of an unknown node is its only question mark.
+        /// The shield of an unknown node says so for its levels too.
         private static Mark of(Verdict verdict, State node) {
             Assurance level = Assurance.of(verdict);
             return level == Assurance.UNKNOWN && node == State.UNKNOWN ? PLAIN : switch (LevelMark.of(level)) {

@@ -25,6 +25,9 @@ import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.InstanceTrouble;
+import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -76,6 +79,7 @@ public final class StandingsReading {
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
                 .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
+        reading.stillUnclean(snapshot);
         Set<Part> down = now.dead().stream().map(Death::part).collect(Collectors.toCollection(HashSet::new));
         reading.states.forEach((box, standing) -> box.element().filter(_ -> standing.state() == State.FENCED).map(Part::of).ifPresent(down::add));
         List<PathTrace> cuts = snapshot.cutFlows().stream()
@@ -144,7 +148,8 @@ public final class StandingsReading {
         Outcome now = snapshot.outcome();
         now.after().standby().forEach(name -> node(name, new Standing(State.RESTING, "standby")));
         now.after().maintenance().forEach(name -> node(name, new Standing(State.RESTING, "maintenance")));
-        Set<String> away = past.isEmpty() ? Set.of() : past.getLast().after().down();
+        Set<String> away = past.isEmpty() ? StartState.of(facts).imported().map(LiveClusterState::off).orElse(Set.of())
+                : past.getLast().after().down();
         away.stream().filter(now.after().down()::contains).forEach(name -> node(name, new Standing(State.FENCED, "down")));
         for (Outcome outcome : past) {
             outcome.fenced().stream().filter(each -> now.after().down().contains(each.node()) || now.after().stuck().contains(each.node()))
@@ -168,6 +173,13 @@ public final class StandingsReading {
                 case SETTLED -> node(target.fencing().node(), fenced(target.fencing(), " at " + clock(snapshot.since() + target.at())));
             }
         });
+    }
+
+    private void stillUnclean(Snapshot snapshot) {
+        List<String> nodes = snapshot.stillUnclean();
+        nodes.forEach(name -> node(name, FoundStandings.UNFENCEABLE));
+        InstanceTrouble.blockedOn(nodes, facts).keySet()
+                .forEach(instance -> boxes.of(instance).ifPresent(box -> states.put(box, new Standing(State.BLOCKED, "blocked"))));
     }
 
     private void cut(List<PartitionOutcome> partitions) {

@@ -49,6 +49,7 @@ public final class ShownNodes {
             case WAITING, STARTING -> NodeActivity.FENCING;
             case SETTLED -> result(target.fencing());
         }));
+        step.stillUnclean().forEach(name -> fencing.put(name, NodeActivity.UNCLEAN));
     }
 
     /// Returns the members, then the other nodes, in normal operation or as the imported status specifies.

@@ -1,10 +1,12 @@
 package org.quorate.simulate.found;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.schedule.FailedOperation;
 
 /// What is wrong with one resource instance in a cluster status. The views mark it.
@@ -21,6 +23,14 @@ public record InstanceTrouble(Kind kind, String node) {
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /// Returns the instances that are blocked on some nodes in the state as found.
+    public static Map<String, InstanceTrouble> blockedOn(Collection<String> nodes, Facts facts) {
+        Map<String, InstanceTrouble> blocked = new LinkedHashMap<>();
+        FoundState.shown(facts).filter(_ -> !nodes.isEmpty()).map(InstanceTrouble::of).ifPresent(blocked::putAll);
+        blocked.values().removeIf(trouble -> trouble.kind != Kind.BLOCKED || !nodes.contains(trouble.node));
+        return blocked;
     }
 
     /// Returns the troubles by the instance names of [FoundState#placement].

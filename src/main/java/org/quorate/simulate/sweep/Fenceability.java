@@ -98,8 +98,8 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
     public Optional<String> missingFact() {
         List<String> lacking = NodeFenceability.unknown(nodes);
         return lacking.isEmpty() ? Optional.empty()
-                : Optional.of(("The design does not specify the %s of the fence devices. "
-                        + "Fencing works only if a device is still available when its node fails.").formatted(Names.listed(lacking)));
+                : Optional.of("The design does not specify the %s of the fence devices. Fencing works only if they stay available."
+                        .formatted(Names.listed(lacking)));
     }
 
     /// Returns the sentence on guest nodes, if there are any.

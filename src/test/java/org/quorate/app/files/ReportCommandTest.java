@@ -175,7 +175,7 @@ class ReportCommandTest {
         window.dialogs().willChoose(picture);
         window.run(Command.EXPORT_PICTURE);
         Frames.until(() -> Files.exists(picture));
-        assertThat(picture).content().contains("placed as in the CIB status");
+        assertThat(picture).content().contains("state: As found");
     }
 
     @Test

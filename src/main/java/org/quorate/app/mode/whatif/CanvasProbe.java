@@ -61,14 +61,14 @@ final class CanvasProbe implements Probe {
 
     @Override
     public Optional<Snapshot> step() {
-        return playthrough.step();
+        return playthrough.snapshot();
     }
 
     private Standings standings(Picture picture) {
         Arrangement arrangement = picture.arrangement();
         if (arrangement != read) {
             read = arrangement;
-            standings = playthrough.step().filter(_ -> picture.design().topology() == session.design().topology())
+            standings = playthrough.snapshot().filter(_ -> picture.design().topology() == session.design().topology())
                     .map(snapshot -> StandingsReading.at(arrangement, snapshot))
                     .orElseGet(() -> FoundStandings.of(picture.facts(), arrangement));
         }

@@ -76,7 +76,7 @@ final class StatusLines {
         if (self > 0 && snapshot.isCounted()) {
             return line(Count.of(self, "node self-fences", "nodes self-fence"), "mdi2s-shield-alert-outline", "error-icon");
         }
-        int stuck = snapshot.outcome().after().stuck().size();
+        int stuck = snapshot.stillUnclean().size();
         if (targets.isEmpty() && stuck > 0) {
             return line(Count.of(stuck, "node stays", "nodes stay") + " unclean", "mdi2s-shield-off-outline", "error-icon");
         }

@@ -25,8 +25,8 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.mode.Mode;
 import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.combinations.CombinationsPane;
-import org.quorate.app.mode.whatif.consequences.ScenarioAdvice;
 import org.quorate.app.mode.whatif.consequences.ConsequencesPanel;
+import org.quorate.app.mode.whatif.consequences.ScenarioAdvice;
 import org.quorate.app.mode.whatif.consequences.SecondOpinion;
 import org.quorate.app.mode.whatif.events.EventMenu;
 import org.quorate.app.mode.whatif.lab.LabOffer;
@@ -56,6 +56,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.MomentStatus;
 
@@ -135,8 +136,10 @@ public final class WhatIfMode implements Mode {
         session.listen(this::changed);
     }
 
+    /// A failure in the status is no prediction, and stands first.
     private void narrowDoubts() {
-        doubtsOfOutcomes.set(doubts.get().isEmpty() ? List.of() : Doubts.about(playthrough.outcomes(), doubts.get(), playthrough.facts()));
+        boolean showsFailure = playthrough.found().filter(FoundState::hasFailure).isPresent();
+        doubtsOfOutcomes.set(doubts.get().isEmpty() || showsFailure ? List.of() : Doubts.about(playthrough.outcomes(), doubts.get(), playthrough.facts()));
     }
 
     /// Looks for doubts anew although the design is the same.
@@ -247,7 +250,7 @@ public final class WhatIfMode implements Mode {
         if (lab.isPresent()) {
             return StatusLines.observed(lab.get().step());
         }
-        return on ? StatusLines.of(playthrough.facts(), playthrough.step(), () -> open.accept(consequences)) : List.of();
+        return on ? StatusLines.of(playthrough.facts(), playthrough.snapshot(), () -> open.accept(consequences)) : List.of();
     }
 
     @Override
@@ -262,7 +265,7 @@ public final class WhatIfMode implements Mode {
 
     /// What crm_mon prints at the moment that is looked at.
     private Prediction prediction(DesignSession session) {
-        return playthrough.step().map(snapshot -> new Prediction(List.of(playthrough.outcomes(), playthrough.now()),
+        return playthrough.snapshot().map(snapshot -> new Prediction(List.of(playthrough.outcomes(), playthrough.now()),
                 StandingsReading.clock(snapshot.since() + snapshot.millis()) + " after the first event", () -> MomentStatus.of(snapshot))).orElseGet(() -> Prediction.of(session));
     }
 

@@ -47,6 +47,12 @@ final class Explanation {
             each.verdict().reasons().stream().map(Verdict.Reason::text)
                     .forEach(reason -> content.getChildren().add(Labels.wrapped(reason, "explanation-reason")));
         }
+        if (way.verdict().has(Verdict.Cause.POWER_UNKNOWN)) {
+            content.getChildren().add(Labels.wrapped("To check the power source, connect each node's host to a PDU.", "muted"));
+        }
+        if (way.verdict().has(Verdict.Cause.NETWORK_UNKNOWN)) {
+            content.getChildren().add(Labels.wrapped("To check the network path, connect the BMC or PDU to a switch.", "muted"));
+        }
         return content;
     }
 }

@@ -143,7 +143,7 @@ public final class FencingPanel implements Panel {
         if (!hasResults) {
             notes.addFirst("Fencing is %s. %s".formatted(fencing.text(), notes.removeFirst()));
         }
-        fencing.missingFact().ifPresent(fact -> notes.add(fact + " To check this, connect hosts and BMCs to PDUs and switches."));
+        fencing.missingFact().ifPresent(notes::add);
         fencing.matrix().openOrder().ifPresent(notes::add);
         return notes;
     }

@@ -3,6 +3,7 @@ package org.quorate.app.panel.status;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.Verdict;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.finding.Severity;
@@ -20,12 +21,16 @@ final class CheckedSteps {
     static final Destination FINDINGS = new Destination.Panel("problems");
     static final Destination GOALS = new Destination.WorstGoal();
 
+    /// characters; a longer list of nodes would be cut
+    private static final int LONGEST_NAMES = 24;
+
     private CheckedSteps() {
     }
 
     static StepState fencing(Fenceability fencing) {
         Destination destination = fencing.needsSetup() ? new Destination.Run(Command.FENCE_ALL) : new Destination.Panel("fencing");
-        String brief = fencing.condition().map(condition -> fencing.count() + ", " + condition).orElseGet(fencing::text);
+        String brief = fencing.condition().filter(condition -> fencing.kind() != Verdict.Kind.IMPOSSIBLE || condition.length() <= LONGEST_NAMES)
+                .map(condition -> fencing.count() + ", " + condition).orElseGet(fencing::headline);
         return new StepState(Mark.of(fencing), fencing.text(), brief, fencing.details(), destination);
     }
 

@@ -9,6 +9,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Cards;
@@ -21,14 +23,14 @@ import org.quorate.simulate.found.FoundState;
 /// The bar above all views that names the state, and says what is wrong in the cluster as found. Hidden without a status.
 public final class FoundBar extends HBox {
 
-    private static final String ABOUT_THE_DESIGN = "Findings and goals are about the design, not about this state.";
     private static final double CARD_WIDTH = 560;
     private static final double MOST_CARD_HEIGHT = 420;
 
     private final DesignSession session;
     private final Derived<?, Optional<FoundState>> found;
     private final Label name = Labels.of("", "strong");
-    private final Label headline = Labels.wrapped("");
+    private final Text headline = new Text();
+    private final Text remark = new Text();
     private final Hyperlink details = new Hyperlink("Details…");
     private final Hyperlink other = new Hyperlink();
     private boolean isWanted = true;
@@ -40,15 +42,17 @@ public final class FoundBar extends HBox {
         setId("found-bar");
         name.setId("found-state");
         headline.setId("found-headline");
-        headline.setMaxWidth(Double.MAX_VALUE);
-        setHgrow(headline, Priority.ALWAYS);
+        remark.setId("found-remark");
+        TextFlow words = new TextFlow(headline, remark);
+        words.setMaxHeight(USE_PREF_SIZE);
+        setHgrow(words, Priority.ALWAYS);
         details.setId("found-details");
         details.setOnAction(_ -> found.value().flatMap(state -> state).ifPresent(state -> Cards.showBelow(details, card(state))));
         details.managedProperty().bind(details.visibleProperty());
         other.setId("found-switch");
         other.setOnAction(_ -> session.useStatus(!session.usesStatus()));
         List.of(name, details, other).forEach(part -> part.setMinWidth(USE_PREF_SIZE));
-        getChildren().addAll(name, headline, details, other);
+        getChildren().addAll(name, words, details, other);
         managedProperty().bind(visibleProperty());
         session.listen((_, _) -> show());
         found.listen(this::show);
@@ -69,6 +73,7 @@ public final class FoundBar extends HBox {
         headline.setText(!isAsFound ? "The views show a fresh start, not the imported status."
                 : found.failureText().or(() -> state.map(FoundState::fullHeadline)).orElse("Reading the status…"));
         details.setVisible(state.filter(known -> !known.entries().isEmpty()).isPresent());
+        remark.setText(details.isVisible() ? "  Findings and goals are about the design, with all nodes up." : "");
         other.setText(isAsFound ? "Show all nodes up" : "Show as found");
         boolean hasFailure = state.filter(FoundState::hasFailure).isPresent();
         name.setGraphic(hasFailure ? Icons.of("mdi2a-alert-octagon", "error-icon") : Icons.of("mdi2i-information", "info-icon"));
@@ -84,7 +89,6 @@ public final class FoundBar extends HBox {
             }
             entries.getChildren().add(lines);
         }
-        entries.getChildren().add(Labels.wrapped(ABOUT_THE_DESIGN, "muted"));
         ScrollPane scroll = new ScrollPane(entries);
         scroll.setId("found-entries");
         scroll.setFitToWidth(true);

@@ -10,10 +10,10 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.state.CanvasModel;
+import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.drawing.Drawing;
-import org.quorate.simulate.StartState;
 
 /// Fills the bar below the Hardware view. Its minimap opens at full size over the drawing only while the pointer is on it.
 final class CanvasFoot {
@@ -27,7 +27,7 @@ final class CanvasFoot {
     private final Region canvas;
     private final Label unfenced =
             Labels.wrapped("No resource can start until you add a fence device. The diagram shows where resources will run then.");
-    private final Label state = new Label("", Icons.of("mdi2i-information"));
+    private final StateLegend state = new StateLegend();
     private final LegendCard legend;
     private final Minimap smallMap;
     private final Minimap largeMap;
@@ -44,8 +44,6 @@ final class CanvasFoot {
         unfenced.setId("canvas-unfenced");
         unfenced.setGraphic(Icons.of("mdi2a-alert"));
         unfenced.managedProperty().bind(unfenced.visibleProperty());
-        state.setId("canvas-state");
-        state.managedProperty().bind(state.visibleProperty());
         VBox texts = new VBox(state, unfenced, legend);
         texts.getStyleClass().add("view-legend");
         // The minimap's place stays free, so that the legend does not wrap again when it appears.
@@ -70,9 +68,7 @@ final class CanvasFoot {
     /// Updates the parts that decide the bar's height. This must happen before the layout.
     void explain(Colours colours, double scale) {
         unfenced.setVisible(model.picture().waitsForFencing());
-        StartState start = StartState.of(model.picture().facts());
-        state.setVisible(start.isImported() && model.probe().isEmpty());
-        state.setText("State: " + start.caption());
+        state.show(Optional.of(model.picture()).filter(_ -> model.probe().flatMap(Probe::step).isEmpty()));
         legend.update(colours, scale);
     }
 

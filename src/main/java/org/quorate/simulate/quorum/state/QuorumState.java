@@ -209,7 +209,7 @@ public final class QuorumState {
         if (!isAssumed() || kind() == Kind.NO_NODES) {
             return Optional.empty();
         }
-        return Optional.of("corosync.conf is missing. Quorate assumes what pcs would set: one vote per node%s."
+        return Optional.of("corosync.conf is missing. The result is for what pcs would set: one vote per node%s."
                 .formatted(facts.votes().twoNode() ? ", and two_node" : ""));
     }
 

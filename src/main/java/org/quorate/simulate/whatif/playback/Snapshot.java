@@ -13,8 +13,10 @@ import org.quorate.analysis.Flow;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -309,6 +311,12 @@ public final class Snapshot {
     /// Whether what runs on a node is gone with it: it is dead, or the others take it for lost.
     public boolean isGone(String node) {
         return !isAlive(node) || lost(node).isPresent();
+    }
+
+    /// Returns the nodes that could not be fenced in the state as found, and that no event has brought back.
+    public List<String> stillUnclean() {
+        return StartState.of(facts).imported().stream().flatMap(live -> live.stuck().stream()).map(FenceTarget::node)
+                .filter(node -> !isAlive(node) || now.after().stuck().contains(node)).toList();
     }
 
     /// A node that is only cut off runs on until the others do something about it.

@@ -168,11 +168,11 @@ class WhatIfModeTest {
         Frames.until(() -> window.design().topology().all(ClusterNode.class).count() == 3);
         window.settle();
         Labeled state = window.lookup("#status-start").query();
-        assertThat(state.getText()).isEqualTo("State: Imported status");
+        assertThat(state.getText()).isEqualTo("State: As found");
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("node3");
         window.run(Command.WHAT_IF_NOW);
         window.settle();
-        assertThat(state.getText()).isEqualTo("State: Fresh start");
+        assertThat(state.getText()).isEqualTo("State: All nodes up");
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("node1");
     }
 

@@ -10,6 +10,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -47,20 +48,30 @@ class FencingPanelTest {
         window.settle();
         Frames.pass();
         assertThat(window.lookup(".matrix .text").queryAll()).filteredOn(Text.class::isInstance).extracting(text -> ((Text) text).getText())
-                .anyMatch(text -> text.startsWith("can be fenced, power source unknown"))
+                .anyMatch(text -> text.equals("has a fence device"))
                 .anyMatch(text -> text.startsWith("cannot fence: "))
                 .noneMatch(text -> text.endsWith("...") || text.endsWith("…"));
     }
 
     @Test
-    void aQuestionMarkIsExplainedWhereTheResultDoesNotSpeakOfIt(TestWindow window) throws Exception {
+    void missingHardwareDataIsStatedOnce(TestWindow window) throws Exception {
         Plan.Machines none = new Plan.Machines(0, "");
         window.open(
                 PlannedCluster.of(new Plan("c", 0, 1, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
                         Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty(), Infrastructure.NONE)));
         window.openPanel("fencing");
         window.settle();
-        assertThat(window.labels(".matrix-legend")).singleElement().asString().startsWith("Fencing works if the device is reachable.");
+        assertThat(window.labels(".matrix-legend")).singleElement().asString().contains("network path", "Fencing works only if");
+    }
+
+    @Test
+    void aColumnOfUnknownResultsBecomesOneLine(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp").design());
+        window.openPanel("fencing");
+        window.settle();
+        assertThat(window.labels(".matrix .column-title")).containsExactly("Target", "Level 1");
+        assertThat(window.lookup(".matrix .warning-icon").queryAll()).isEmpty();
+        assertThat(window.labels(".matrix-legend")).filteredOn(line -> line.startsWith("Fencing is unknown for 3 nodes.")).hasSize(1);
     }
 
     @Test

@@ -34,8 +34,8 @@ class SizingBarTest {
         window.fail("node1");
         window.run(Command.WHAT_IF_END);
         assertThat(values(window)).containsExactly("3", "3", "2", "24");
-        assertThat(window.labels("#sizing-members .sizing-note")).containsExactly("of 4");
-        assertThat(window.lookup("#sizing-members .sizing-tick").queryAll()).hasSize(4);
+        assertThat(window.labels("#sizing-members .sizing-note")).containsExactly("of 4 up; 32 supported");
+        assertThat(window.labels("#sizing-votes .sizing-note")).containsExactly("of 4, 3 required");
 
         window.fire("#sizing-details");
         TableView<List<String>> table = window.lookup("#sizing-breakdown").query();

@@ -49,8 +49,8 @@ class StepsTest {
         StepState withDevice = steps(Designs.cluster().nodes(4).qdevice("lms").design()).quorum();
 
         assertThat(withDevice.mark()).isEqualTo(Mark.DONE);
-        assertThat(withDevice.words()).isEqualTo("4 of 7 votes needed");
-        assertThat(withDevice.details()).containsExactly("3 cluster nodes may fail.");
+        assertThat(withDevice.words()).isEqualTo("7 of 7 votes, 3 spare");
+        assertThat(withDevice.details()).containsExactly("Quorum requires 4 votes: 3 cluster nodes may fail.");
         assertThat(steps(Designs.cluster().nodes(1).design()).quorum().mark()).isEqualTo(Mark.OPEN);
         assertThat(steps(Designs.cluster().nodes(2).quorum("expected_votes", "8").quorum("two_node", "0").design()).quorum().mark())
                 .isEqualTo(Mark.FAILED);

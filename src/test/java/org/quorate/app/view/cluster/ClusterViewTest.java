@@ -140,14 +140,15 @@ class ClusterViewTest {
     }
 
     @Test
-    void anImportedCibOpensHereWithUnknownVotes() throws Exception {
+    void anImportedCibOpensHereWithAssumedVotes() throws Exception {
         Design drawn = window.design();
         window.run(Command.VIEW_HARDWARE);
         window.open(Files.copy(Path.of("samples/review-me/cib.xml"), window.home().resolve("cib.xml")));
         window.settle();
 
         assertThat(view.model().isActive()).isTrue();
-        assertThat(view.model().diagram().orElseThrow().votes(spot("shop1").box().first())).isEmpty();
+        assertThat(view.model().diagram().orElseThrow().votes(spot("shop1").box().first())).isEqualTo(1);
+        assertThat(window.labels("#sizing-votes .sizing-note")).singleElement().asString().endsWith("(assumed)");
         Frames.after(window.session()::markSaved);
         window.open(drawn);
         assertThat(view.model().isActive()).isFalse();

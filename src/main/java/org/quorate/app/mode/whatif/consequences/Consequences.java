@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.reach.CutFlow;
@@ -35,11 +36,14 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
         cutFlows().ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
         rows.addAll(Fences.of(snapshot));
-        List<String> stuck = List.copyOf(outcome.after().stuck());
-        if (snapshot.targets().isEmpty() && !stuck.isEmpty()) {
-            rows.add(new Verdict(Sign.ERROR, Names.listed(stuck, MOST_REASONS) + Count.form(stuck.size(), " stays", " stay") + " unclean", List.of()));
-        } else if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
-            rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, "No node needs fencing", List.of())
+        List<String> unclean = snapshot.stillUnclean();
+        if (!unclean.isEmpty()) {
+            rows.add(new Verdict(Sign.ERROR, Names.listed(unclean, MOST_REASONS) + Count.form(unclean.size(), " stays", " stay") + " unclean",
+                    List.of("The fencing that was pending as found cannot succeed.")));
+        }
+        if (snapshot.isCounted() && snapshot.targets().isEmpty() && (unclean.isEmpty() || !outcome.isQuorate())) {
+            rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, FoundState.shown(facts).filter(found -> !found.fencing().isEmpty()).isPresent()
+                    ? "No further node needs fencing" : "No node needs fencing", List.of())
                     : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));
         }
         outcome.warnings().forEach(warning -> rows.add(verdict(warning)));

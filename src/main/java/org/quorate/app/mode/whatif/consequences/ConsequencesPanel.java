@@ -19,7 +19,6 @@ import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// What follows, at the moment that is looked at. Only the rows in sight are built, however many there are.
@@ -82,15 +81,12 @@ public final class ConsequencesPanel implements Panel {
     private void show() {
         foot.setDisable(playthrough.outcomes().isEmpty());
         assumptions.show(playthrough.outcomes().isEmpty() ? List.of() : playthrough.gaps());
-        rows.getItems().setAll(playthrough.found().map(this::asFound).or(() -> playthrough.snapshot().map(this::at)).orElse(List.of()));
+        rows.getItems().setAll(playthrough.snapshot().map(this::at)
+                .or(() -> playthrough.found().map(found -> FoundRows.of(playthrough.facts(), found))).orElse(List.of()));
         if (!opinion.equals(second.verdict())) {
             opinion = second.verdict();
             opinion.ifPresent(rows::scrollTo);
         }
-    }
-
-    private List<Row> asFound(FoundState found) {
-        return Stream.concat(FoundRows.of(playthrough.facts(), found).stream(), second.verdict().stream()).toList();
     }
 
     private List<Row> at(Snapshot snapshot) {

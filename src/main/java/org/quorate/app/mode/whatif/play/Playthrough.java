@@ -7,7 +7,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
@@ -183,15 +182,9 @@ public final class Playthrough {
         return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical(), () -> cut));
     }
 
-    /// The cluster as found, while the moment that is looked at precedes all events.
+    /// The cluster as found, until the first event.
     public Optional<FoundState> found() {
-        boolean isBeforeEvents = moments.isEmpty() || outcomes.get(moments.get(now).outcome()).events().isEmpty();
-        return isBeforeEvents ? FoundState.shown(facts()) : Optional.empty();
-    }
-
-    /// The [#snapshot] for the views, which show the cluster as found until the first event.
-    public Optional<Snapshot> step() {
-        return found().isPresent() ? Optional.empty() : snapshot();
+        return moments.isEmpty() ? FoundState.shown(facts()) : Optional.empty();
     }
 
     /// Of the outcome that is looked at; empty while a part of it is covered, or when it has no events.
@@ -225,9 +218,7 @@ public final class Playthrough {
 
     /// @param first the moment at which the new events begin
     private void play(List<List<Event>> wanted, IntSupplier first) {
-        // how the cluster stands is an instant of its own, at which nothing happens
-        Stream<List<Event>> beginning = startsDegraded() ? Stream.of(List.of()) : Stream.empty();
-        instants = Stream.concat(beginning, wanted.stream().filter(events -> !events.isEmpty()).map(List::copyOf)).toList();
+        instants = wanted.stream().filter(events -> !events.isEmpty()).map(List::copyOf).toList();
         run(() -> look(startsAtFirstStep ? first.getAsInt() : moments().size() - 1));
     }
 

@@ -2,13 +2,16 @@ package org.quorate.app.view.canvas.state;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Arrangement;
@@ -22,6 +25,7 @@ import org.quorate.layout.StoredPositions;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.found.InstanceTrouble;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// A design with its facts and its layout at 100 %. Immutable. What can be pointed at is in [DrawnBoxes].
@@ -77,10 +81,14 @@ public final class Picture {
         return new Picture(design, facts, seats, afterRecovery().at(step));
     }
 
-    /// Predictions begin after the pending actions of a status.
+    /// Predictions begin after the pending actions of a status. A blocked resource stays on its node.
     private synchronized ZoomedArrangement afterRecovery() {
         if (recovered == null) {
-            Placement start = Placement.onceFenced(facts);
+            Placement planned = Placement.onceFenced(facts);
+            Map<String, Optional<String>> nodes = new LinkedHashMap<>(planned.nodes());
+            InstanceTrouble.blockedOn(facts.nodes().all().stream().map(Node::name).toList(), facts)
+                    .forEach((instance, trouble) -> nodes.put(instance, Optional.of(trouble.node())));
+            Placement start = new Placement(nodes, planned.idle(), planned.promoted());
             recovered = start.nodes().equals(Placement.drawn(facts).nodes()) ? full
                     : full.next(Packing.arrange(Containment.of(design, facts, start), design.diagram(), seats), design.topology(), facts);
         }
