@@ -87,7 +87,7 @@ class CardsTest {
     }
 
     @Test
-    void unknownFencingHasAQuestionMark() {
+    void unknownFencingHasItsOwnShield() {
         List<Shape> card = card(drawing(Designs.cluster().hosts(2).fenceAt("any", "fence_apc_snmp").design()), Host.class, "host1");
         assertThat(icons(card)).contains(Icon.FENCING_UNKNOWN).doesNotContain(Icon.FENCING_WORKS);
         assertThat(texts(card)).contains("unknown");

@@ -96,7 +96,8 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
 
     /// States once for all nodes which hardware data is missing, and the condition that follows from it.
     public Optional<String> missingFact() {
-        List<String> lacking = NodeFenceability.unknown(nodes);
+        List<String> lacking = NodeFenceability
+                .unknown(nodes.stream().flatMap(node -> node.row().possible().stream()).map(FencingMatrix.Way::verdict).toList());
         return lacking.isEmpty() ? Optional.empty()
                 : Optional.of("The design does not specify the %s of the fence devices. Fencing works only if they stay available."
                         .formatted(Names.listed(lacking)));

@@ -86,16 +86,17 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
         }
         // A tick has no condition beside it. The details name the cases that need two failures.
         boolean works = nodes.stream().allMatch(node -> node.kind() == Kind.WORKS);
-        return exception(nodes).filter(_ -> !works).or(() -> unknown(nodes).stream().findFirst().map(fact -> fact + " unknown"));
+        List<Verdict> verdicts = nodes.stream().map(node -> node.row.verdict()).toList();
+        return exception(nodes).filter(_ -> !works).or(() -> unknown(verdicts).stream().findFirst().map(fact -> fact + " unknown"));
     }
 
     /// Returns the facts about the fence devices that the design lacks, the most important one first.
-    static List<String> unknown(List<NodeFenceability> nodes) {
+    static List<String> unknown(List<Verdict> verdicts) {
         List<String> lacking = new ArrayList<>();
-        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
+        if (verdicts.stream().anyMatch(verdict -> verdict.has(Cause.POWER_UNKNOWN))) {
             lacking.add("power source");
         }
-        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN))) {
+        if (verdicts.stream().anyMatch(verdict -> verdict.has(Cause.NETWORK_UNKNOWN))) {
             lacking.add("network path");
         }
         return lacking;

@@ -109,7 +109,7 @@ class ClusterDiagramTest {
         Shield first = diagram.shield(node(diagram, "node1"));
         ClusterDiagram single = diagram(ClusterDesigns.of(1, 1));
 
-        assertThat(first.levels()).extracting(Shield.Level::mark).containsExactly(Shield.Mark.BROKEN, Shield.Mark.OPEN);
+        assertThat(first.levels()).extracting(Shield.Level::mark).containsExactly(Shield.Mark.BROKEN, Shield.Mark.PLAIN);
         assertThat(first.state()).isEqualTo(Shield.State.LIMITED);
         assertThat(diagram.shield(node(diagram, "node3")).state()).isEqualTo(Shield.State.NONE);
         assertThat(single.shield(node(single, "node1")).state()).isEqualTo(Shield.State.SINGLE);
