@@ -123,7 +123,8 @@ final class ResourceMoves {
 
     /// The cluster with the scores and attributes that its agents have really set; empty if there is no status.
     private Optional<LiveClusterState> live() {
-        return before.observed().orElse(null) instanceof Status(XmlElement cib, _, _) ? Optional.of(LiveClusterState.asReported(before, cib))
+        return before.observed().orElse(null) instanceof Status(XmlElement cib, _, _) ? Optional.of(LiveClusterState.asReported(before,
+                cib))
                 : Optional.empty();
     }
 

@@ -50,7 +50,8 @@ class OneStateTest {
         assertThat(window.labels("#found-state")).containsExactly(state + ":");
         assertThat(window.lookup("#status-quorum").query().getAccessibleText()).endsWith("%s votes, %s (assumed)".formatted(votes, margin));
         assertThat(window.labels("#quorum-verdict")).singleElement().asString().startsWith(state).contains(votes + " votes");
-        assertThat(String.join(" ", window.labels("#sizing-votes .sizing-value")) + " " + window.labels("#sizing-votes .sizing-note").getFirst())
+        assertThat(String.join(" ", window.labels("#sizing-votes .sizing-value")) + " " + window.labels("#sizing-votes .sizing-note")
+                .getFirst())
                 .isEqualTo("%s, %s (assumed)", votes, margin);
         assertThat(cluster().boxes().filter(box -> box.first().node().isClusterNode()).map(box -> cluster().votes(box.first())))
                 .isEqualTo(votesOfNodes);
@@ -61,7 +62,8 @@ class OneStateTest {
         window.openPanel("fencing");
         window.settle();
         assertThat(window.lookup("#status-fencing").query().getAccessibleText()).endsWith("3 of 4 can be fenced, not remote1");
-        assertThat(window.labels(".matrix-verdict")).containsExactly("has a fence device", "has a fence device", "has a fence device", none);
+        assertThat(window.labels(".matrix-verdict")).containsExactly("has a fence device", "has a fence device", "has a fence device",
+                none);
         assertThat(cluster().boxes().map(box -> cluster().shield(box.first()).reason()))
                 .containsExactlyInAnyOrderElementsOf(window.labels(".matrix-verdict"));
         assertThat(window.labels("#node-levels .label")).contains("node1 has a fence device.");

@@ -37,7 +37,8 @@ class FoundDrawingTest {
     private record Imported(Design design, Facts facts) {}
 
     private static Imported imported(String file, UnaryOperator<String> change, boolean isEdited) throws Exception {
-        List<NamedText> files = List.of(new NamedText("cib.xml", change.apply(Files.readString(Path.of("src/test/resources/cases", file)))));
+        List<NamedText> files = List.of(new NamedText("cib.xml", change.apply(Files.readString(Path.of("src/test/resources/cases",
+                file)))));
         Design design = Importer.read(files, false).design();
         return new Imported(design, Facts.of(design.topology(), Importer.status(files).map(cib -> new Status(cib, false, isEdited))));
     }
@@ -66,7 +67,8 @@ class FoundDrawingTest {
 
     @Test
     void theServicesViewMarksBlockedAndFailedResources() throws Exception {
-        assertThat(chips(imported("recovery/lost-node.xml", UnaryOperator.identity(), false).facts())).containsExactly("blocked on remote1");
+        assertThat(chips(imported("recovery/lost-node.xml", UnaryOperator.identity(), false).facts())).containsExactly(
+                "blocked on remote1");
         assertThat(chips(imported("status-calm.xml", cib -> cib.replace("rc-code=\"0\"", "rc-code=\"1\""), false).facts()))
                 .contains("failed on n3");
     }

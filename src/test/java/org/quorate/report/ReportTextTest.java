@@ -548,7 +548,8 @@ class ReportTextTest {
     @Test
     void theLegendHasOnlyWhatIsDrawn() throws UnusableFileException {
         assertThat(report(imported(PAIR.formatted("b"))))
-                .contains(">fencing is unknown<", ">as designed, with all nodes up; the running cluster may differ<")
+                .contains(">has a fence device; power or cabling not specified<",
+                        ">as designed, with all nodes up; the running cluster may differ<")
                 .doesNotContain(">remote node<", ">power feed<", ">fencing levels<");
     }
 

@@ -20,7 +20,8 @@ public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>
         Meaning meaning = session.meaning();
         StartState start = StartState.of(meaning.facts());
         String moment = start.showsFound() ? "for the cluster as found"
-                : start.isImported() ? "for the cluster as found, with your changes applied" : "when this design is running with no failures";
+                : start.isImported() ? "for the cluster as found, with your changes applied"
+                : "when this design is running with no failures";
         return new Prediction(meaning, moment, () -> {
             ClusterState state = start.showsFound() ? start.recovery().orElseThrow().status().state() : start.startup().state();
             return CrmMon.of(state.problem(), CrmMon.present(state));

@@ -29,7 +29,8 @@ final class CheckedSteps {
 
     static StepState fencing(Fenceability fencing) {
         Destination destination = fencing.needsSetup() ? new Destination.Run(Command.FENCE_ALL) : new Destination.Panel("fencing");
-        String brief = fencing.condition().filter(condition -> fencing.kind() != Verdict.Kind.IMPOSSIBLE || condition.length() <= LONGEST_NAMES)
+        String brief = fencing.condition().filter(condition -> fencing.kind() != Verdict.Kind.IMPOSSIBLE || condition.length()
+                <= LONGEST_NAMES)
                 .map(condition -> fencing.count() + ", " + condition).orElseGet(fencing::headline);
         return new StepState(Mark.of(fencing), fencing.text(), brief, fencing.details(), destination);
     }

@@ -109,7 +109,8 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                 .filter(condition -> condition == NodeCondition.UNCLEAN || condition == NodeCondition.OFFLINE);
         if (out.isPresent()) {
             return List.of(new Effect("mdi2i-information-outline",
-                    "%s is already %s. Choose %s to predict its failure.".formatted(node.name(), out.get().word(), StartState.ALL_NODES_UP)));
+                    "%s is already %s. Choose %s to predict its failure.".formatted(node.name(), out.get().word(),
+                            StartState.ALL_NODES_UP)));
         }
         Outcome outcome =
                 Predictions.of(whatIf).next(whatIf.running(),
