@@ -39,8 +39,8 @@ public final class QuorumOutlook {
     }
 
     /// The same for a cluster in which some nodes are already down.
-    public QuorumOutlook without(Set<String> nodes) {
-        return nodes.isEmpty() ? this : new QuorumOutlook(facts, running.without(nodes), Set.copyOf(nodes));
+    public QuorumOutlook without(Set<String> nodes, Optional<Boolean> reportedQuorum) {
+        return nodes.isEmpty() ? this : new QuorumOutlook(facts, VoteState.found(running.rules(), nodes, reportedQuorum), Set.copyOf(nodes));
     }
 
     /// The cluster nodes that are up.

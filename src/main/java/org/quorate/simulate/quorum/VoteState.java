@@ -69,8 +69,13 @@ public final class VoteState {
         return down(rules).next(Partitioning.of(Partition.of(rules.voters().stream().map(VoteRules.Voter::name).toList(), true)));
     }
 
+    /// The votes of a cluster status. Nodes without quorum may have been waiting for the others since their start (`wait_for_all`).
+    public static VoteState found(VoteRules rules, Set<String> off, Optional<Boolean> reportedQuorum) {
+        return reportedQuorum.orElse(true) ? running(rules).without(off) : startedWithout(rules, off);
+    }
+
     /// Only some nodes have started, and have never seen the others.
-    public static VoteState startedWithout(VoteRules rules, Set<String> off) {
+    private static VoteState startedWithout(VoteRules rules, Set<String> off) {
         List<String> voters = rules.voters().stream().map(VoteRules.Voter::name).filter(name -> !off.contains(name)).toList();
         return voters.isEmpty() ? down(rules) : down(rules).next(Partitioning.of(Partition.of(voters, true)));
     }

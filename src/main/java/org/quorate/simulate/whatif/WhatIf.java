@@ -141,11 +141,8 @@ public final class WhatIf implements Baseline {
                 StatusCaveats.of(present, votes(facts, present)));
     }
 
-    /// Nodes without quorum may have been waiting for the others since their start (`wait_for_all`).
     private static VoteState votes(Facts facts, LiveClusterState present) {
-        VoteRules rules = VoteRules.of(facts);
-        return present.reportedQuorum().orElse(true) ? VoteState.running(rules).without(present.off())
-                : VoteState.startedWithout(rules, present.off());
+        return VoteState.found(VoteRules.of(facts), present.off(), present.reportedQuorum());
     }
 
     private ClusterCondition start(LiveClusterState present) {

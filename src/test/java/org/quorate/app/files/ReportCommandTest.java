@@ -116,7 +116,7 @@ class ReportCommandTest {
     @Test
     void filesThatAreImportedOneAfterTheOtherAreOneCluster(TestWindow window) throws Exception {
         imported(window);
-        assertThat(window.lookup("#status-quorum").query().getAccessibleHelp()).isEqualTo("corosync.conf is missing.");
+        assertThat(window.lookup("#status-quorum").query().getAccessibleHelp()).contains("corosync.conf is missing.");
         window.dialogs().willChoose(Files.writeString(window.home().resolve("corosync.conf"), """
                 totem {
                   cluster_name: shop

@@ -60,8 +60,8 @@ public final class QuorumState {
         leaving = all.stream().filter(node -> down.contains(node) && !absent.contains(node)).toList();
         reported = membership.flatMap(ReportedMembership::hasQuorum);
         QuorumOutlook allUp = QuorumOutlook.of(facts);
-        tally = Tally.best(allUp.running().without(Set.copyOf(absent)));
-        outlook = allUp.without(down);
+        tally = Tally.best(allUp.without(Set.copyOf(absent), reported).running());
+        outlook = allUp.without(down, reported);
         tolerated = QuorumTable.toleratedWithSbd(facts, outlook);
     }
 
@@ -166,7 +166,8 @@ public final class QuorumState {
             case NO_NODES -> "There are no cluster nodes yet.";
             case SPARE, NO_SPARE -> "Quorate: " + count() + assuming;
             case REPORTED -> "Quorate according to the status: " + votes() + assuming;
-            case LOST -> (isDisputed() ? "No quorum according to the status: " + votes() : "No quorum: " + count()) + assuming;
+            case LOST -> (isDisputed() ? "No quorum according to the status: " : "No quorum: ")
+                    + (isDisputed() || present() >= required() ? votes() : count()) + assuming;
         };
     }
 
@@ -200,8 +201,8 @@ public final class QuorumState {
         return Optional.of(isQuorate()
                 ? ("The status reports quorum, but %s require %s. The cluster may have a quorum device, other options or fewer nodes. "
                         + "Predictions use the computed votes.").formatted(settings, Count.of(required(), "vote"))
-                : ("The status reports no quorum, but %s require only %s. The cluster may be waiting for all nodes (wait_for_all), "
-                        + "or have other options. Predictions use the computed votes.").formatted(settings, Count.of(required(), "vote")));
+                : ("The status reports no quorum, but %s require only %s. The cluster may have other options or more nodes. "
+                        + "Predictions use the computed votes.").formatted(settings, Count.of(required(), "vote")));
     }
 
     /// States what is assumed; empty if corosync.conf is known. The caller adds how to supply the file.

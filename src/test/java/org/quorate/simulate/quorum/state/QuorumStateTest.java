@@ -54,6 +54,15 @@ class QuorumStateTest {
     }
 
     @Test
+    void oneOfTwoNodesWithoutQuorumWaitsForTheOther() throws Exception {
+        QuorumState quorum = QuorumState.of(lostNode(cib -> cib.replace("have-quorum=\"1\"", "have-quorum='0'")
+                .replaceAll("<node(_state)? id=\"3\"[^>]*/>|<rsc_location [^>]*node3\"[^>]*/>", "")));
+
+        assertThat(quorum.headline()).startsWith("No quorum: 1 of 2 votes, assuming");
+        assertThat(quorum.details()).anyMatch(sentence -> sentence.startsWith("wait_for_all"));
+    }
+
+    @Test
     void aStatusWithQuorumIsNotContradicted() throws Exception {
         QuorumState quorum = QuorumState.of(lostNode(cib -> cib.replace(NODE3_UP, NODE3_DOWN)));
 

@@ -1,29 +1,22 @@
 package org.quorate.app.mode.whatif.consequences;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
 import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
-import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.found.BlockedResource;
 import org.quorate.simulate.found.FoundEntry;
 import org.quorate.simulate.found.FoundState;
-import org.quorate.simulate.found.InstanceTrouble;
+import org.quorate.simulate.found.RecoveryOutlook;
 import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Names;
@@ -54,10 +47,13 @@ final class FoundRows {
             rows.add(new Verdict(Sign.OK, "No node waits for fencing", List.of()));
         }
         found.entries().stream().filter(entry -> !entry.kind().isFailure()).forEach(entry -> rows.add(verdict(entry)));
-        List<Row> actions = pendingActions();
-        if (!actions.isEmpty()) {
-            rows.add(new Row.Heading(found.hasFailure() ? "Pending recovery" : "Pending actions", "as found → after"));
-            rows.addAll(actions);
+        RecoveryOutlook outlook = found.recovery();
+        outlook.text().ifPresent(
+                text -> rows.add(new Verdict(Sign.WAITING, found.hasFailure() ? "Pending recovery" : "Pending actions", List.of(text))));
+        List<Row> moves = moves(outlook.started());
+        if (!moves.isEmpty()) {
+            rows.add(new Row.Heading("Resource placement", "as found → after"));
+            rows.addAll(moves);
         }
         return rows;
     }
@@ -79,43 +75,26 @@ final class FoundRows {
     }
 
     /// Compares by resource, because the numbers of clone instances do not identify them.
-    private List<Row> pendingActions() {
+    private List<Row> moves(List<String> started) {
         Map<String, Set<String>> before = nodesByResource(found.placement());
         Map<String, Set<String>> after = nodesByResource(Placement.estimate(facts));
-        Map<String, InstanceTrouble.Kind> troubles = new HashMap<>();
-        InstanceTrouble.of(found).forEach((instance, trouble) -> troubles.merge(Assignment.resource(instance), trouble.kind(),
-                BinaryOperator.minBy(Comparator.naturalOrder())));
-        List<Row.Instance> rows = new ArrayList<>();
-        before.forEach((resource, from) -> action(resource, from, after.getOrDefault(resource, Set.of()),
-                Optional.ofNullable(troubles.get(resource))).ifPresent(rows::add));
-        rows.sort(Comparator.comparing((Row.Instance row) -> row.sign() != Sign.ERROR).thenComparing(row -> row.sign() != Sign.LOST));
-        return List.copyOf(rows);
+        List<Row> rows = new ArrayList<>();
+        for (String name : started) {
+            Set<String> from = before.getOrDefault(name, Set.of());
+            Set<String> to = after.getOrDefault(name, Set.of());
+            List<String> left = from.stream().filter(node -> !to.contains(node)).toList();
+            List<String> reached = to.stream().filter(node -> !from.contains(node)).toList();
+            if (!reached.isEmpty()) {
+                Kind kind = facts.resources().find(name).map(known -> Kinds.of(known, facts)).orElse(Kind.SERVICE);
+                rows.add(new Row.Instance(kind, name, listed(left), listed(reached), true, left.isEmpty() ? Sign.STARTED : Sign.MOVED,
+                        left.isEmpty() ? "starts" : "moves", ""));
+            }
+        }
+        return rows;
     }
 
-    private Optional<Row.Instance> action(String name, Set<String> from, Set<String> to, Optional<InstanceTrouble.Kind> trouble) {
-        Optional<Resource> resource = facts.resources().find(name);
-        if (resource.orElse(null) instanceof Primitive primitive && primitive.isFenceDevice()) {
-            return Optional.empty();
-        }
-        Kind kind = resource.map(known -> Kinds.of(known, facts)).orElse(Kind.SERVICE);
-        List<String> left = from.stream().filter(node -> !to.contains(node)).toList();
-        List<String> reached = to.stream().filter(node -> !from.contains(node)).toList();
-        if (trouble.equals(Optional.of(InstanceTrouble.Kind.BLOCKED))) {
-            List<String> nodes =
-                    found.blocked().stream().filter(each -> each.resource().equals(name)).map(BlockedResource::node).distinct().toList();
-            return Optional.of(new Row.Instance(kind, name, listed(nodes), "no node", true, Sign.ERROR, "blocked", ""));
-        }
-        if (from.equals(to)) {
-            return trouble.filter(_ -> !to.isEmpty())
-                    .map(_ -> new Row.Instance(kind, name, listed(from), listed(to), true, Sign.RESTARTED, "restarts", ""));
-        }
-        Sign sign = reached.isEmpty() ? Sign.LOST : left.isEmpty() ? Sign.STARTED : Sign.MOVED;
-        String turn = reached.isEmpty() ? "stops" : left.isEmpty() ? "starts" : "moves";
-        return Optional.of(new Row.Instance(kind, name, listed(left), listed(reached), true, sign, turn, ""));
-    }
-
-    private static String listed(Collection<String> nodes) {
-        return nodes.isEmpty() ? "no node" : Names.listed(List.copyOf(nodes), NAMED);
+    private static String listed(List<String> nodes) {
+        return nodes.isEmpty() ? "no node" : Names.listed(nodes, NAMED);
     }
 
     private static Map<String, Set<String>> nodesByResource(Placement placement) {
