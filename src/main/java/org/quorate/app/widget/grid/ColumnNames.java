@@ -10,10 +10,10 @@ import org.quorate.text.Abbreviations;
 /// Shortens the values of a table so that those in one column stay different.
 final class ColumnNames {
 
-    private final Table table;
+    private final Table<?> table;
     private final Map<Integer, Abbreviations> columns = new HashMap<>();
 
-    ColumnNames(Table table) {
+    ColumnNames(Table<?> table) {
         this.table = table;
     }
 
