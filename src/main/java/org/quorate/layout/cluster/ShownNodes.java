@@ -69,7 +69,8 @@ public final class ShownNodes {
     }
 
     private static ShownNode orDisabled(Facts facts, ShownNode shown) {
-        boolean isCleanlyOff = shown.holder().isEmpty() && shown.activity() == NodeActivity.NORMAL;
+        boolean isCleanlyOff = shown.holder().isEmpty()
+                && (shown.activity() == NodeActivity.NORMAL || shown.activity() == NodeActivity.OFFLINE);
         boolean isDisabled = facts.topology().find(shown.node().element(), Resource.class).filter(DisabledResources.of(facts)::contains)
                 .isPresent();
         return isCleanlyOff && isDisabled ? new ShownNode(shown.node(), shown.holder(), NodeActivity.DISABLED, shown.findings()) : shown;
