@@ -58,15 +58,16 @@ class OneStateTest {
     }
 
     private void assertFencing() throws Exception {
+        String fenced = "can be fenced, unless the BMC fails too";
         String none = "cannot be fenced: no enabled fence device targets remote1";
         window.openPanel("fencing");
         window.settle();
         assertThat(window.lookup("#status-fencing").query().getAccessibleText()).endsWith("3 of 4 can be fenced, not remote1");
-        assertThat(window.labels(".matrix-verdict")).containsExactly("has a fence device", "has a fence device", "has a fence device",
+        assertThat(window.labels(".matrix-verdict")).containsExactly(fenced, fenced, fenced,
                 none);
         assertThat(cluster().boxes().map(box -> cluster().shield(box.first()).reason()))
                 .containsExactlyInAnyOrderElementsOf(window.labels(".matrix-verdict"));
-        assertThat(window.labels("#node-levels .label")).contains("node1 has a fence device.");
+        assertThat(window.labels("#node-levels .label")).contains("node1 " + fenced + ".");
         window.openPanel("quorum");
     }
 
@@ -159,6 +160,6 @@ class OneStateTest {
         window.fail("node3");
 
         assertUncleanRemote();
-        assertThat(window.labels("#consequences .label")).contains("remote1 stays unclean");
+        assertThat(window.labels("#consequences .label")).contains("The pending actions come first", "remote1 stays unclean");
     }
 }

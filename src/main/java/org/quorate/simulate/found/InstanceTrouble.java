@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.quorate.analysis.Facts;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.FailedOperation;
 
 /// What is wrong with one resource instance in a cluster status. The views mark it.
@@ -25,11 +26,15 @@ public record InstanceTrouble(Kind kind, String node) {
         }
     }
 
-    /// Returns the instances that are blocked on some nodes in the state as found.
-    public static Map<String, InstanceTrouble> blockedOn(Collection<String> nodes, Facts facts) {
+    /// Returns the instances that stay blocked after the pending recovery, while some nodes are still unclean.
+    public static Map<String, InstanceTrouble> blockedOn(Collection<String> unclean, Facts facts) {
         Map<String, InstanceTrouble> blocked = new LinkedHashMap<>();
-        FoundState.shown(facts).filter(_ -> !nodes.isEmpty()).map(InstanceTrouble::of).ifPresent(blocked::putAll);
-        blocked.values().removeIf(trouble -> trouble.kind != Kind.BLOCKED || !nodes.contains(trouble.node));
+        FoundState.shown(facts).filter(_ -> !unclean.isEmpty()).ifPresent(found -> of(found).forEach((instance, trouble) -> {
+            boolean isWaiting = unclean.contains(trouble.node) || found.fencing(trouble.node).isEmpty();
+            if (trouble.kind == Kind.BLOCKED && isWaiting && Placement.estimate(facts).node(instance).isEmpty()) {
+                blocked.put(instance, trouble);
+            }
+        }));
         return blocked;
     }
 

@@ -56,7 +56,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
     /// Returns the words for a list of nodes, which states [Fenceability#missingFact] once: `has a fence device`.
     public String brief() {
         return switch (assurance()) {
-            case HAS_DEVICE -> "has a fence device";
+            case HAS_DEVICE -> exceptions.isEmpty() ? "has a fence device" : text();
             case UNKNOWN -> Assurance.limit(row.verdict());
             case WORKS, CONDITIONAL, IMPOSSIBLE -> text();
         };

@@ -39,7 +39,7 @@ class FenceabilityTest {
         Fenceability answer = of(Designs.cluster().hosts(3).fenceEach());
 
         assertThat(answer.nodes()).extracting(NodeFenceability::assurance).containsOnly(Assurance.HAS_DEVICE);
-        assertThat(answer.nodes()).extracting(NodeFenceability::brief).containsOnly("has a fence device");
+        assertThat(answer.nodes()).extracting(NodeFenceability::brief).containsOnly("can be fenced, unless the BMC fails too");
         assertThat(answer.missingFact().orElseThrow()).contains("power source", "Fencing works only if");
         assertThat(of(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp")).nodes()).extracting(NodeFenceability::assurance)
                 .containsOnly(Assurance.UNKNOWN);

@@ -90,7 +90,7 @@ final class WhatIfBar extends HBox {
         List<Tried> tried = tried();
         int hidden = Math.max(0, tried.size() - (wide ? MOST : MOST_WHERE_NARROW));
         sentence.getChildren().setAll(Labels.of(tried.isEmpty() ? playthrough.isFromNow() ? "As found: what if something fails?" : "What if something fails?"
-                : playthrough.isFromNow() ? "As found, after pending actions: what if" : "What if", "strong"));
+                : playthrough.isFromNow() ? "As found, what if" : "What if", "strong"));
         if (hidden > 0) {
             sentence.getChildren().add(earlier(tried.subList(0, hidden)));
         }

@@ -313,10 +313,19 @@ public final class Snapshot {
         return !isAlive(node) || lost(node).isPresent();
     }
 
-    /// Returns the nodes that could not be fenced in the state as found, and that no event has brought back.
+    /// Returns the nodes that could not be fenced in the state as found, and that are neither back nor fenced since.
     public List<String> stillUnclean() {
         return StartState.of(facts).imported().stream().flatMap(live -> live.stuck().stream()).map(FenceTarget::node)
-                .filter(node -> !isAlive(node) || now.after().stuck().contains(node)).toList();
+                .filter(node -> now.after().stuck().contains(node) || !(isBack(node) || wasFenced(node))).toList();
+    }
+
+    private boolean isBack(String node) {
+        return isAlive(node) && (now.after().up().contains(node) || now.after().placement().containsKey(node));
+    }
+
+    private boolean wasFenced(String node) {
+        return Stream.concat(past().stream(), Stream.of(now)).flatMap(outcome -> outcome.fenced().stream())
+                .anyMatch(fencing -> fencing.possible() && fencing.node().equals(node));
     }
 
     /// A node that is only cut off runs on until the others do something about it.

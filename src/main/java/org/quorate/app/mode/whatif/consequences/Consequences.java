@@ -32,6 +32,8 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
         Outcome outcome = snapshot.outcome();
         List<Row> rows = new ArrayList<>();
         summary.ifPresent(known -> rows.add(Conclusion.of(known, snapshot)));
+        FoundState.shown(facts).flatMap(found -> found.recovery().text()).ifPresent(
+                text -> rows.add(new Verdict(Sign.INFO, "The pending actions come first", List.of(text))));
         Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
         cutFlows().ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
