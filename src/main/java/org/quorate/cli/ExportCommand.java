@@ -48,7 +48,6 @@ import org.quorate.report.Review;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
-import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.spreadsheet.CsvText;
@@ -286,12 +285,10 @@ final class ExportCommand implements Callable<Integer> {
         String text = isImported ? DesignText.print(named.design(), named.comments()) : named.comments().text();
         Checker checker = checker(named);
         DesignFiles.Earlier earlier = since.isEmpty() ? null : files.readEarlier(since, named.design());
-        Optional<Observed> status = Status.ifHealthy(Status.of(earlier == null ? named.status() : earlier.status()));
+        Optional<Observed> status = Status.of(earlier == null ? named.status() : earlier.status());
         Review review = Review.of(named.design(), text, status, checker).importedFrom(isImported
                 ? inputs.stream().map(ExportCommand::fileName).toList() : List.of());
-        if (status.isPresent()) {
-            streams.notes().println("info: " + StartState.of(review.facts()).notice());
-        }
+        review.states().ifPresent(states -> streams.notes().println("info: " + states));
         if (earlier != null) {
             review = review.since(earlier.design(), earlier.alone(), since.stream().map(ExportCommand::fileName).toList(), checker);
             review.uncompared().ifPresent(gap -> streams.notes().println(gap + " List all files of the cluster after --since."));

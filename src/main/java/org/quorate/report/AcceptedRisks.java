@@ -40,7 +40,7 @@ final class AcceptedRisks {
     }
 
     FirstPage.Section section() {
-        return new FirstPage.Section("Accepted risks", table, "accepted", table.isEmpty() ? "None." : "");
+        return new FirstPage.Section("Accepted risks", table, "accepted", table.isEmpty() ? FirstPage.NONE : "");
     }
 
     private static Object terms(Settings.Waiver waiver) {

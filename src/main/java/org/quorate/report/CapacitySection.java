@@ -1,6 +1,7 @@
 package org.quorate.report;
 
 import java.util.List;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.HeadroomText;
@@ -12,10 +13,11 @@ final class CapacitySection {
     }
 
     static List<Html> of(Review review) {
-        if (!Headroom.appliesTo(review.facts())) {
+        Facts facts = review.facts().withoutStatus();
+        if (!Headroom.appliesTo(facts)) {
             return List.of();
         }
-        Headroom headroom = Headroom.of(review.design(), review.facts(), GuestSize.of(review.facts()));
+        Headroom headroom = Headroom.of(review.design(), facts, GuestSize.of(facts));
         HeadroomText text = new HeadroomText(headroom);
         List<String> header = text.header();
         Table table = new Table().column(header.get(0), 29).column(header.get(1), 18).column(header.get(2), 21).column(header.get(3), 32);

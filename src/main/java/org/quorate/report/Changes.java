@@ -145,7 +145,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         List<String> names = !isOfCluster() ? List.of()
                 : Placement.estimate(Facts.of(before.topology())).idle().stream().map(Idle::resource).toList();
         return names.isEmpty() ? Optional.empty()
-                : Optional.of("As found, the cluster does not start %s, even without a failure.".formatted(Ranges.of(names)));
+                : Optional.of("Without the changes, the cluster does not start %s, even without a failure.".formatted(Ranges.of(names)));
     }
 
     /// What two failures at once hit depends on where things happen to run, so only a few that end worse are named.
@@ -163,7 +163,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     }
 
     private String then() {
-        return isOfCluster() ? "As found" : "Before";
+        return isOfCluster() ? "Without the changes" : "Before";
     }
 
     private String now() {
@@ -236,8 +236,9 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
 
     List<Html> applying(Rules rules) {
         return !arePending() ? List.of()
-                : new Applying(comparison, found.sources(), found.refuted())
-                        .section(Wording.doubted(found.all(), rules, Facts.of(comparison.before().topology())));
+                : (comparison.status().isPresent() ? Scope.AS_FOUND : Scope.ALL_NODES_UP)
+                        .mark(new Applying(comparison, found.sources(), found.refuted())
+                                .section(Wording.doubted(found.all(), rules, Facts.of(comparison.before().topology()))));
     }
 
     /// The differences, where a renamed resource is one of them and not two.

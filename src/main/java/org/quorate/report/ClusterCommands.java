@@ -25,6 +25,10 @@ record ClusterCommands(boolean crmsh) {
         return crmsh ? "crm node fence " + word(node) : "pcs stonith fence " + word(node);
     }
 
+    String confirmFencing(String node) {
+        return crmsh ? "stonith_admin --confirm " + word(node) : "pcs stonith confirm " + word(node);
+    }
+
     String cleanUp() {
         return crmsh ? "crm resource cleanup" : "pcs resource cleanup";
     }

@@ -1,6 +1,7 @@
 package org.quorate.report;
 
 import java.util.List;
+import org.quorate.analysis.Facts;
 import org.quorate.export.svg.BandPages;
 
 /// Shows the Cluster view, on landscape pages if it is wide, and lists the nodes of its folds.
@@ -23,19 +24,21 @@ final class ClusterSection {
     }
 
     static List<Html> of(Review review) {
-        BandPages pages = new BandPages(review.design(), review.facts(), review.result().findings());
+        Facts facts = review.found().filter(_ -> !review.isAheadOfCluster()).orElse(review.facts());
+        BandPages pages = new BandPages(review.design(), facts, review.result().findings());
         List<BandPages.Page> bands = pages.bands();
         if (bands.isEmpty()) {
             return List.of();
         }
         boolean across = ACROSS.scale(bands) > UPRIGHT.scale(bands);
         Paper paper = across ? ACROSS : UPRIGHT;
-        return List.of(Html.of("section", Html.of("h2", "Cluster"), bands.stream().map(band -> figure(band, paper.scale(bands))).toList(),
+        return List.of(Html.of("section", Scope.of(facts).mark(Html.of("h2", "Cluster")), bands.stream().map(band -> figure(band, paper
+                .scale(bands))).toList(),
                 pages.legend(paper.width() / MM_PER_PIXEL).map(legend -> figure(legend, MM_PER_PIXEL)).stream().toList(),
                 pages.folds().stream()
                         .map(fold -> Html.of("p", fold.getKey() + ": " + ServicesSection.members(fold.getValue()) + ".").styled("small"))
                         .toList())
-                .styled(across ? "cluster wide new" : "cluster"));
+                .styled(across ? "cluster wide new alone" : bands.size() == 1 ? "cluster keep" : "cluster"));
     }
 
     private static Html figure(BandPages.Page page, double scale) {

@@ -60,7 +60,7 @@ final class Decisions {
     FirstPage.Section section() {
         String more = count <= MOST_ROWS ? "" : "%d more not shown. Run quorate sweep to list all failures.".formatted(count - MOST_ROWS);
         String warnings = review.isRefused() || review.corrections().isEmpty() ? "" : " Fix or accept each warning under Required fixes.";
-        return new FirstPage.Section("Required decisions", table, "decide", ((count == 0 ? "None." : more) + warnings).strip());
+        return new FirstPage.Section("Required decisions", table, "decide", ((count == 0 ? FirstPage.NONE : more) + warnings).strip());
     }
 
     Optional<FirstPage.Section> optionalSection() {

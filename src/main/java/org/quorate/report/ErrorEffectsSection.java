@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
+import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -35,14 +37,17 @@ final class ErrorEffectsSection {
             return List.of();
         }
         Table table = new Table().column("Event", 36).column("Impact", 64);
-        Optional<String> refusal = review.whatIf().refusal();
+        Optional<String> refusal = review.fresh().refusal();
         if (refusal.isPresent()) {
             table.row("The cluster starts", "No node can start: " + refusal.get() + ".");
         } else {
-            List<String> alone = Placement.estimate(review.facts()).unmanaged();
+            List<String> alone = Placement.estimate(review.fresh().facts()).unmanaged();
             boolean isInMaintenance =
                     review.design().topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
-            String follows = review.idle().stream()
+            Set<String> disabled = Placement.estimate(review.fresh().facts()).idle().stream().filter(idle -> idle.root()
+                    == Reason.TARGET_ROLE)
+                    .map(Idle::resource).collect(Collectors.toSet());
+            String follows = review.idle().stream().filter(name -> !disabled.contains(name))
                     .collect(Collectors.groupingBy(name -> isInMaintenance ? ": Pacemaker starts no resources in maintenance mode."
                             : alone.contains(name) ? ": Pacemaker does not start unmanaged resources or their dependents. "
                                     + "They may be running anyway." : " cannot run on any node.", LinkedHashMap::new, Collectors.toList()))
@@ -69,8 +74,8 @@ final class ErrorEffectsSection {
     }
 
     private void row(Table table, Event event) {
-        List<Object> follows = follows(review.whatIf().next(review.whatIf().running(), List.of(event)));
-        String phrase = review.whatIf().words().phrase(event);
+        List<Object> follows = follows(review.fresh().next(review.fresh().running(), List.of(event)));
+        String phrase = review.fresh().words().phrase(event);
         if (!follows.isEmpty()) {
             boolean isName = review.design().topology().elements().stream().anyMatch(each -> phrase.startsWith(each.name() + " "));
             table.row(event(isName ? phrase : Sentence.capitalised(phrase)), follows);
@@ -78,7 +83,7 @@ final class ErrorEffectsSection {
     }
 
     private Optional<Event> split() {
-        List<String> names = review.facts().nodes().clusterNodes().stream().map(Node::name).toList();
+        List<String> names = review.fresh().facts().nodes().clusterNodes().stream().map(Node::name).toList();
         int half = names.size() / 2;
         return half == 0 ? Optional.empty()
                 : Optional.of(new Event.Split(List.of(ordered(names.subList(0, half)), ordered(names.subList(half, names.size())))));
@@ -93,9 +98,9 @@ final class ErrorEffectsSection {
         List<String> sentences = new ArrayList<>();
         long acting = outcome.partitions().stream().filter(PartitionOutcome::acts).count();
         if (outcome.partitions().size() > 1 && acting > 1) {
-            SplitSurvivor survivor = new SplitSurvivor(review.facts(), outcome);
+            SplitSurvivor survivor = new SplitSurvivor(review.fresh().facts(), outcome);
             // With two_node, both nodes are meant to continue until a delay decides.
-            boolean isIntended = review.facts().votes().twoNode() && !survivor.isSimultaneous();
+            boolean isIntended = review.fresh().facts().votes().twoNode() && !survivor.isSimultaneous();
             if (outcome.fenced().isEmpty()) {
                 sentences.add("All partitions continue, and each may start the same services (split-brain).");
             } else if (!isIntended && !survivor.fenced().isEmpty()) {
@@ -107,7 +112,7 @@ final class ErrorEffectsSection {
             sentences.add("%s cannot be fenced. Recovery is blocked until the administrator confirms the fencing manually."
                     .formatted(Ranges.of(unfenced)));
         }
-        ServiceImpact impact = ServiceImpact.of(review.whatIf(), outcome);
+        ServiceImpact impact = ServiceImpact.of(review.fresh(), outcome);
         if (!impact.isRecovered()) {
             return List.of(impact.endState(), sentences.stream().map(sentence -> Html.of("small", sentence)).toList());
         }

@@ -14,14 +14,13 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
-import org.quorate.finding.Finding;
-import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
-import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.sweep.Assurance;
+import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
@@ -30,7 +29,7 @@ import org.quorate.text.Folds;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// Report sections that support the verdict: votes, fencing, info findings, missing data and assumptions.
+/// Report sections that support the verdict: votes, fencing, missing data and assumptions.
 final class EvidenceSections {
 
     private static final int MOST_ROWS = 24;
@@ -40,10 +39,11 @@ final class EvidenceSections {
     /// from so many votes on, their blocks are smaller
     private static final int SMALL_BLOCKS = 12;
     /// of the columns for the ways, in per cent: the second way is often two devices, the third one has conditions
-    private static final List<List<Integer>> WIDTHS = List.of(List.of(82), List.of(41, 41), List.of(19, 33, 30), List.of(18, 24, 20, 20));
+    private static final List<List<Integer>> WIDTHS = List.of(List.of(68), List.of(38, 38), List.of(19, 33, 30), List.of(18, 24, 20, 20));
     /// losses that are not shown one by one
     private static final int MOST_LOSSES = 4;
     private static final int MOST_RULES = 6;
+    private static final Set<Verdict.Cause> HARDWARE = Set.of(Verdict.Cause.POWER_UNKNOWN, Verdict.Cause.NETWORK_UNKNOWN);
 
     private final Review review;
     private final List<Gap> gaps;
@@ -57,16 +57,16 @@ final class EvidenceSections {
 
     Html quorum() {
         var votes = review.facts().votes();
-        String device = votes.device() > 0 ? " and the quorum device has %d".formatted(votes.device()) : "";
+        String device = votes.device() > 0 ? "The quorum device has %s. ".formatted(Count.of(votes.device(), "vote")) : "";
         String needed = "Quorum requires %d of %s%s".formatted(votes.quorum(), Count.of(votes.expected(), "vote"),
                 votes.twoNode() ? " (two_node)" : "");
         String tie = votes.tieNode().map(" In an even split, the partition that contains %s keeps quorum (auto_tie_breaker)."::formatted)
                 .orElse("");
         String text =
-                "The cluster nodes have %s%s. %s: %s.%s".formatted(Count.of(votes.nodeVotes(), "vote"), device, needed, review.allowance(),
-                        tie);
-        Table table = new Table().column("Failed nodes", 28).column("Remaining votes", 53).column("Result", 19);
-        for (QuorumTable.Row row : telling(review.quorum().byCount())) {
+                "%s %s%s: %s.%s".formatted(review.quorum().headline(), device, needed, review.allowance(), tie);
+        Table table = new Table().column("Failed nodes", 28).column("Remaining votes", 49).column(review.quorum().isAssumed()
+                ? "Result (assumed)" : "Result", 23);
+        for (QuorumTable.Row row : telling(review.quorum().table().byCount())) {
             table.row(
                     lost(row),
                     List.of(blocks(row.left(), votes.expected(), votes.quorum()),
@@ -85,10 +85,10 @@ final class EvidenceSections {
             return row.lost();
         }
         if (isEqual) {
-            int others = review.quorum().byCount().indexOf(row) - 1;
+            int others = review.quorum().table().byCount().indexOf(row) - 1;
             return votes.tieNode().orElseThrow() + (others == 0 ? "" : " and %d more".formatted(others));
         }
-        int count = review.quorum().byCount().indexOf(row);
+        int count = review.quorum().table().byCount().indexOf(row);
         return row.left() == votes.expected() || row.left() == 0 ? row.lost()
                 : Count.form(count, "one cluster node", count + " cluster nodes") + ", at worst";
     }
@@ -129,7 +129,7 @@ final class EvidenceSections {
     Html fencing() {
         List<FencingMatrix.ByDevice> rows = NodeFencing.of(review.facts()).byDevice().toList();
         int ways = Math.clamp(rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
-        Table table = new Table().column("Node", 18);
+        Table table = new Table().column("Node", 100 - WIDTHS.get(ways - 1).stream().mapToInt(width -> width).sum());
         List<String> heads = List.of("Tried first", "Tried second", "Tried third", "Tried fourth");
         for (int i = 0; i < ways; i++) {
             table.column(heads.get(i), WIDTHS.get(ways - 1).get(i));
@@ -141,21 +141,23 @@ final class EvidenceSections {
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = NodeFencing.of(review.facts()).withHost()
-                .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "depends on the fencing of its hosts"
-                        : row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(EvidenceSections::ofGuest, LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
-                Html.of("td", sign(alike.getFirst().verdict()).html(),
-                        alike.getFirst().verdict().isPossible() ? "fenced by VM recovery"
-                                + (alike.getFirst().verdict().kind() == Verdict.Kind.WORKS ? "" : ": " + text) : text)
+                Html.of("td", Sign.of(Assurance.of(alike.getFirst().verdict())).html(), text)
                         .with("colspan", Integer.toString(ways))));
+        Fenceability all = Fenceability.of(review.facts());
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Fencing"),
                 Html.of("p",
-                        "Pacemaker fences a failed node before it recovers that node's resources. "
-                                + "It tries the fencing levels or devices from left to right. Devices joined by + must all succeed."),
+                        "Cluster nodes and remote nodes: %s. Pacemaker fences a failed node before it recovers that node's resources."
+                                .formatted(all.text()),
+                        ways > 1 ? " It tries the fencing levels or devices from left to right." : "",
+                        rows.stream().flatMap(row -> row.ways().stream()).anyMatch(way -> way.cells().size() > 1)
+                                ? " Devices joined by + must all succeed." : ""),
                 table.html("matrix")));
+        all.missingFact().ifPresent(text -> section.add(Html.of("p", text)));
         Stream.concat(review.granted().fencing().stream(), delays().stream()).forEach(text -> section.add(Html.of("p", text)));
         if (!more.isEmpty()) {
             long broken = more.stream().filter(row -> !row.verdict().isPossible()).count();
@@ -167,22 +169,47 @@ final class EvidenceSections {
         return Html.of("section", section);
     }
 
+    private static String ofGuest(FencingMatrix.WithHost row) {
+        return switch (Assurance.of(row.verdict())) {
+            case WORKS, HAS_DEVICE -> "fenced by VM recovery";
+            case UNKNOWN -> "fenced by VM recovery: depends on the fencing of its hosts";
+            case CONDITIONAL -> "fenced by VM recovery: " + limits(row.verdict());
+            case IMPOSSIBLE -> row.verdict().text();
+        };
+    }
+
+    /// Omits the missing hardware data, which the section states once.
+    private static String limits(Verdict verdict) {
+        Verdict conditions = new Verdict(verdict.reasons().stream().filter(each -> each.cause().kind() == Verdict.Kind.CONDITIONAL)
+                .toList());
+        return switch (Assurance.of(verdict)) {
+            case WORKS, HAS_DEVICE -> "";
+            case CONDITIONAL -> conditions.text();
+            case UNKNOWN -> new Verdict(verdict.reasons().stream().filter(each -> !HARDWARE.contains(each.cause())).toList()).text()
+                    + (conditions.reasons().isEmpty() ? "" : "; " + conditions.text());
+            case IMPOSSIBLE -> verdict.text();
+        };
+    }
+
     /// Who wins where two nodes would fence each other.
     private Optional<String> delays() {
         List<Node> nodes = review.facts().nodes().clusterNodes();
-        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.whatIf().refusal().isPresent()) {
+        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.fresh().refusal().isPresent()) {
             return Optional.empty();
         }
-        Outcome split = review.whatIf().next(review.whatIf().running(),
+        Outcome split = review.fresh().next(review.fresh().running(),
                 List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
-        SplitSurvivor survivor = new SplitSurvivor(review.facts(), split);
+        SplitSurvivor survivor = new SplitSurvivor(review.fresh().facts(), split);
         return survivor.fenced().size() != 1 ? Optional.empty()
                 : Optional.of("In a split, each of the two nodes tries to fence the other. " + survivor.sentence());
     }
 
     /// What nodes of one row have in common: each may have a device that is named after it.
     private static List<?> answers(FencingMatrix.ByDevice row) {
-        return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
+        if (row.ways().isEmpty()) {
+            return List.of(row.node().kind(), causes(row.verdict()));
+        }
+        return List.of(row.node().kind(), limits(row.verdict()), row.ways().stream().map(way -> List.of(limits(way.verdict()),
                 way.cells().stream().map(cell -> cell.device().replace(row.node().name(), " ")).toList())).toList());
     }
 
@@ -203,16 +230,17 @@ final class EvidenceSections {
                 .collect(Collectors.joining(" + "));
     }
 
-    private static Object[] cells(List<FencingMatrix.ByDevice> alike, int ways) {
+    private Object[] cells(List<FencingMatrix.ByDevice> alike, int ways) {
         FencingMatrix.ByDevice row = alike.getFirst();
         List<Object> cells = new ArrayList<>();
         boolean isExample =
-                alike.stream().map(each -> List.of(each.verdict(), each.ways().stream().map(FencingMatrix.Way::verdict).toList()))
+                alike.stream().map(each -> List.of(limits(each.verdict()), each.ways().stream().map(way -> limits(way.verdict())).toList()))
                         .distinct().count() > 1;
         cells.add(name(Ranges.of(alike.stream().map(each -> each.node().name()).toList()),
                 row.node().kind().term() + (alike.size() == 1 ? "" : "s") + (isExample ? "; details for " + row.node().name() : "")));
         if (row.ways().isEmpty() || !row.enabled()) {
-            cells.add(Html.of("td", sign(row.verdict()).html(), row.verdict().text()).with("colspan", Integer.toString(ways)));
+            NodeFenceability node = NodeFenceability.of(review.facts(), row);
+            cells.add(Html.of("td", Sign.of(node.assurance()).html(), node.brief()).with("colspan", Integer.toString(ways)));
             return cells.toArray();
         }
         for (int i = 0; i < ways; i++) {
@@ -221,18 +249,9 @@ final class EvidenceSections {
                 continue;
             }
             FencingMatrix.Way way = row.ways().get(i);
-            List<Object> cell = new ArrayList<>(List.of(
-                    sign(way.verdict()).html(), devices(alike, i)));
-            if (way.verdict().kind() != Verdict.Kind.WORKS) {
-                cell.add(Html.of("small", way.verdict().text()));
-            }
-            Verdict conditions =
-                    new Verdict(
-                            way.verdict().reasons().stream().filter(reason -> reason.cause().kind() == Verdict.Kind.CONDITIONAL).toList());
-            if (way.verdict().kind() == Verdict.Kind.UNKNOWN && !conditions.reasons().isEmpty()) {
-                cell.add(Html.of("small", conditions.text()));
-            }
-            cells.add(Html.of("td", cell));
+            String limits = limits(way.verdict());
+            cells.add(Html.of("td", Sign.of(Assurance.of(way.verdict())).html(), devices(alike, i),
+                    limits.isEmpty() ? "" : Html.of("small", limits)));
         }
         return cells.toArray();
     }
@@ -241,52 +260,11 @@ final class EvidenceSections {
         return Table.rowHead(name, Html.of("small", kind));
     }
 
-    private static Sign sign(Verdict verdict) {
-        return switch (verdict.kind()) {
-            case WORKS -> Sign.OK;
-            case CONDITIONAL -> Sign.ONLY;
-            case UNKNOWN -> Sign.UNKNOWN;
-            case IMPOSSIBLE -> Sign.ERROR;
-        };
-    }
-
     // ---- what is not known
 
-    /// What is no mistake, and what whoever signs has to know all the same: a line for each rule.
-    List<Html> notes() {
-        List<Html> lines = new ArrayList<>();
-        review.notes().stream()
-                .collect(Collectors.groupingBy(Finding::rule, LinkedHashMap::new, Collectors.toList()))
-                .forEach((rule, alike) -> lines.add(Html.of("li",
-                        alike.getFirst().message() + " " + told(alike.getFirst().because())
-                                + (alike.size() == 1 ? "" : "(%s not shown.) ".formatted(Count.of(alike.size() - 1, "similar finding"))),
-                        Html.of("small", "Fix: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
-                                Html.of("span", rule).styled("rule")))));
-        passwords().ifPresent(text -> lines.add(Html.of("li", text)));
-        boolean hasWarnings = review.notes().stream().anyMatch(finding -> finding.severity() == Severity.WARNING);
-        String heading = hasWarnings ? "Findings that do not hold up the signature" : "Info findings";
-        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", heading), Html.of("ul", lines));
-    }
-
-    /// The import has replaced them by names; the cluster still has them.
-    private Optional<List<Object>> passwords() {
-        List<String> owners = review.changes().map(changes -> changes.comparison().before()).orElse(review.design()).topology()
-                .all(Primitive.class).filter(primitive -> primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
-                        .anyMatch(pair -> pair.value() instanceof Value.Secret))
-                .map(Primitive::name).toList();
-        return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
-                : Optional.of(List.of(("The CIB contains the passwords of %s. Anyone with an unmasked copy of the CIB can read them. "
-                        + "The design and this report do not contain the passwords. ").formatted(Ranges.of(owners)),
-                        Html.of("small", "Fix: If such a copy was shared, change the passwords. Keep the new passwords out of the CIB "
-                                + "with a fence agent's password_script or with cibsecret.")));
-    }
-
-    private static String told(List<String> sentences) {
-        return sentences.stream().map(sentence -> sentence + " ").collect(Collectors.joining());
-    }
-
     List<Html> unknown() {
-        Map<String, List<String>> unjudged = review.result().unjudged().stream()
+        Map<String, List<String>> unjudged = review.result().unjudged().stream().filter(each -> !review.lacksOnlyCorosync(each) && !review
+                .granted().fencing().contains(each.reason()))
                 .collect(Collectors.groupingBy(CheckResult.Unjudged::reason, LinkedHashMap::new,
                         Collectors.mapping(CheckResult.Unjudged::rule, Collectors.toList())));
         List<Html> lines = new ArrayList<>();

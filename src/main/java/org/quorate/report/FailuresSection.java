@@ -39,7 +39,7 @@ final class FailuresSection {
     /// The nodes that cannot be fenced while some parts are down.
     private final Map<List<Event>, List<String>> unfenceable = new HashMap<>();
     private final List<Outcome> examples = new ArrayList<>();
-    private final Table tolerated = new Table().column("Failure", 23).column("Worst impact on services and redundancy", 57)
+    private final Table tolerated = new Table().column("Failure", 27).column("Worst impact on services and redundancy", 53)
             .numbers("Downtime", 10).numbers("Timeouts", 10);
 
     FailuresSection(Review review, FailureResults results) {
@@ -102,10 +102,15 @@ final class FailuresSection {
         List<String> cautions = cautions(group, outcomes);
         details.addAll(cautions);
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
-        tolerated.row(List.of(cautions.isEmpty() ? "" : notPromised(group).map(Sign::of).orElse(Sign.WARNING).html(), words.named(group)),
-                List.of(words.impact(group), Html.of("small", String.join(" ", details))),
-                Table.number(time.map(Downtime::brief).orElse("–")),
-                Table.number(time.map(each -> each.worstSeconds() + " s").orElse("–")));
+        List<Object> failure =
+                List.of(cautions.isEmpty() ? "" : notPromised(group).map(Sign::of).orElse(Sign.WARNING).html(), words.named(group));
+        if (time.isEmpty()) {
+            Html remarks = Html.of("span", String.join(" ", details)).styled("none");
+            tolerated.row(failure, Html.of("td", words.impact(group) + ". ", remarks).with("colspan", "3"));
+        } else {
+            tolerated.row(failure, List.of(words.impact(group), Html.of("small", String.join(" ", details))),
+                    Table.number(time.get().brief()), Table.number(time.get().worstSeconds() + " s"));
+        }
     }
 
     private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes) {

@@ -60,7 +60,7 @@ final class Figure {
         }
     }
 
-    /// Returns the diagram, which begins page 2, and then the details for the end of the report.
+    /// Returns the diagram, which begins page 2, and then the pictures of its places.
     static List<Html> of(Review review) {
         Picture whole = Picture.of(review, 1);
         Room room = room(whole);

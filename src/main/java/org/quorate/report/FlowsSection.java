@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.FlowSheet;
+import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.text.Ranges;
 
@@ -17,6 +18,8 @@ import org.quorate.text.Ranges;
 final class FlowsSection {
 
     private static final String BMC = "/bmc";
+    /// More letters need a second line.
+    private static final int LONG = 30;
 
     private record Pair(Purpose purpose, String source, String destination, String network) {}
 
@@ -26,11 +29,15 @@ final class FlowsSection {
     }
 
     static List<Html> of(Facts facts) {
-        Table table = new Table().column("Purpose", 18).column("From", 17).column("To", 30).column("Ports", 23).column("Network", 12);
-        folded(facts).forEach((kind, pairs) -> table.row(kind.purpose().label(), names(pairs.stream().map(Pair::source)),
-                destinations(pairs), String.join(", ", kind.ports()), kind.network().isEmpty() ? "unknown" : kind.network()));
+        Table table = new Table().column("Purpose", 17).column("From", 25).column("To", 26).column("Ports", 20).column("Network", 12);
+        folded(facts).forEach((kind, pairs) -> table.row(kind.purpose().label(), nodes(pairs.stream().map(Pair::source).toList(), facts),
+                destinations(pairs, facts), String.join(", ", kind.ports()), kind.network().isEmpty() ? Table.unknown("networks") : kind
+                        .network()));
         List<String> missing = facts.flows().withUnknownPeers().stream().map(Primitive::name).toList();
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Network flows"), table.html("inventory")));
+        Table.Answered answered = table.answered();
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Network flows"), answered.table().html("inventory")));
+        answered.line("The design does not specify the %s of these flows.").ifPresent(line -> section.add(Html.of("p", line).styled(
+                "small")));
         if (!missing.isEmpty()) {
             section.add(Html.of("p",
                     "Also allow the traffic between the nodes of %s, whose addresses are not in the design."
@@ -51,10 +58,20 @@ final class FlowsSection {
         return folded;
     }
 
-    private static String destinations(List<Pair> pairs) {
+    private static String destinations(List<Pair> pairs, Facts facts) {
         List<String> all = pairs.stream().map(Pair::destination).toList();
         return all.stream().allMatch(name -> name.endsWith(BMC)) ? "BMC of " + names(all.stream().map(name -> name.replace(BMC, "")))
-                : names(all.stream());
+                : nodes(all, facts);
+    }
+
+    /// Describes all cluster nodes, or all but one, in words if that is shorter than their names.
+    private static String nodes(List<String> names, Facts facts) {
+        List<String> members = facts.nodes().clusterNodes().stream().map(Node::name).toList();
+        List<String> missing = members.stream().filter(member -> !names.contains(member)).toList();
+        String listed = names(names.stream());
+        String described = missing.isEmpty() ? "all cluster nodes" : "cluster nodes but " + missing.getFirst();
+        return members.containsAll(names) && missing.size() < 2 && listed.length() > Math.max(LONG, described.length()) ? described
+                : listed;
     }
 
     private static String names(Stream<String> names) {

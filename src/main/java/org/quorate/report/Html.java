@@ -19,13 +19,36 @@ sealed interface Html {
 
     /// Estimates the number of printed lines, if each holds this many letters.
     default int lines(int letters) {
-        return plain(this).lines().mapToInt(line -> Math.ceilDiv(line.length(), letters)).sum();
+        return plain(this).lines().filter(line -> !line.isBlank()).mapToInt(line -> wrapped(line, letters)).sum();
+    }
+
+    /// Returns the elements of a name, at any depth.
+    default List<Html> all(String name) {
+        if (!(this instanceof Element element)) {
+            return List.of();
+        }
+        return element.name().equals(name) ? List.of(this) : element.children().stream().flatMap(child -> child.all(name).stream())
+                .toList();
+    }
+
+    private static int wrapped(String paragraph, int letters) {
+        int lines = 1;
+        int used = 0;
+        for (String word : paragraph.strip().split(" +", -1)) {
+            if (used > 0 && used + word.length() > letters) {
+                lines++;
+                used = 0;
+            }
+            lines += (word.length() - 1) / letters;
+            used += (word.length() - 1) % letters + 2;
+        }
+        return lines;
     }
 
     private static String plain(Html html) {
         return switch (html) {
             case Text(String text) -> text;
-            case Made _ -> "  ";
+            case Made _ -> "___";
             case Element element -> (Set.of("span", "b", "code").contains(element.name()) ? "" : "\n")
                     + element.children().stream().map(Html::plain).collect(Collectors.joining());
         };

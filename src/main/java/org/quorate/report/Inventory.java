@@ -2,12 +2,12 @@ package org.quorate.report;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Node;
@@ -22,6 +22,8 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
+import org.quorate.text.Groups;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Ranges;
 
@@ -30,6 +32,7 @@ final class Inventory {
 
     /// so many may be alike and still have a row each
     private static final int FEW = 2;
+    private static final int MOST_ROWS = 20;
 
     private final Review review;
 
@@ -37,70 +40,94 @@ final class Inventory {
         this.review = review;
     }
 
-    /// @param alike what machines of one row have in common
-    /// @param power `pdu-a1 / 4`
-    private record Line(Alike alike, String name, List<String> addresses, String controller, List<String> power) {}
+    /// @param alike   what machines of one row have in common
+    /// @param outlets one for each of its sources of power; empty texts for unknown ones
+    private record Line(Alike alike, String name, List<String> addresses, String controller, List<String> outlets) {
+
+        /// The values that a shared row gives as ranges.
+        List<String> values() {
+            return Stream.of(addresses, List.of(controller), outlets).flatMap(List::stream).toList();
+        }
+
+        /// Whether each value is either the same throughout a run and here, or the next number in it.
+        boolean continues(List<Line> run) {
+            List<String> first = run.getFirst().values();
+            List<String> last = run.getLast().values();
+            List<String> own = values();
+            return last.size() == own.size() && IntStream.range(0, own.size()).allMatch(i -> own.get(i).equals(first.get(i))
+                    ? own.get(i).equals(last.get(i))
+                    : Ranges.follows(last.get(i), own.get(i)) && (run.size() == 1 || !first.get(i).equals(last.get(i))));
+        }
+
+        boolean isBlank() {
+            return (alike.role() + alike.place() + alike.size() + String.join("", values())).isEmpty() && alike.sources().isEmpty();
+        }
+    }
 
     private record Alike(String role, String place, String size, List<String> sources) {}
 
     List<Html> section() {
         List<Line> lines =
                 Stream.<Machine>concat(review.design().topology().all(Host.class), review.design().topology().all(VirtualMachine.class))
-                        .map(this::line).toList();
+                        .map(this::line).filter(line -> !line.isBlank()).toList();
         if (lines.isEmpty()) {
             return List.of();
         }
-        Map<Alike, List<Line>> alike = lines.stream().collect(Collectors.groupingBy(Line::alike, LinkedHashMap::new, Collectors.toList()));
         Set<String> twice = twice(lines.stream().flatMap(line -> line.addresses().stream()).toList());
-        boolean isPowered = lines.stream().anyMatch(line -> !line.power().isEmpty());
-        boolean isControlled = lines.stream().anyMatch(line -> !line.controller().isEmpty());
-        boolean isPlaced = lines.stream().anyMatch(line -> !line.alike().place().isEmpty());
-        boolean isSized = lines.stream().anyMatch(line -> !line.alike().size().isEmpty());
-        boolean isNarrow = isPlaced || isSized || isPowered || isControlled;
-        Table table = new Table().column("Host or VM", 18).column("Role", 14);
-        if (isPlaced) {
-            table.column("Location", 12);
+        Table table = new Table().column("Host or VM", 16).column("Role", 11).column("Location", 9).column("Size", 14)
+                .column("Addresses", 23).column("BMC address", 13).column("PDU / outlet", 14);
+        for (List<Line> alike : Groups.of(lines, Line::alike)) {
+            rows(alike, twice, lines.size() > Folds.MOST_LISTED).forEach(row -> add(table, row, twice));
         }
-        if (isSized) {
-            table.column("Size", 16);
+        Table.Answered answered = table.answered();
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Inventory")));
+        boolean hasData = answered.table().columns() > 2;
+        if (hasData) {
+            section.add(answered.table().html("inventory"));
         }
-        table.column("Addresses", 14 + (isPlaced ? 0 : 12) + (isSized ? 0 : 16) + (isControlled ? 0 : 13) + (isPowered ? 0 : 13));
-        if (isControlled) {
-            table.column("BMC address", 13);
-        }
-        if (isPowered) {
-            table.column("PDU / outlet", 13);
-        }
-        alike.forEach((what, same) -> {
-            boolean isOne = same.size() > FEW && same.stream().allMatch(line -> line.addresses().size() < 2)
-                    && same.stream().flatMap(line -> line.addresses().stream()).noneMatch(twice::contains);
-            for (Line line : isOne ? same.subList(0, 1) : same) {
-                List<Object> row = new ArrayList<>(List.of(
-                        Table.rowHead(isOne ? Ranges.of(same.stream().map(Line::name).toList()) : line.name()), what.role()));
-                if (isPlaced) {
-                    row.add(what.place());
-                }
-                if (isSized) {
-                    row.add(what.size().isEmpty() ? Html.of("td", "unknown").styled("none") : what.size());
-                }
-                row.add(line.addresses().isEmpty() && !isOne ? Html.of("td", "unknown").styled("none")
-                        : Html.of("td", isOne ? ends(same.stream().flatMap(each -> each.addresses().stream()).toList())
-                                : listed(line.addresses(), twice, isNarrow ? Html.of("br") : new Html.Text("\u00a0 \u00a0"))).styled("m"));
-                if (isControlled) {
-                    row.add(Html.of("td", isOne ? ends(same.stream().map(Line::controller).filter(text -> !text.isEmpty()).toList())
-                            : line.controller()).styled("m"));
-                }
-                if (isPowered) {
-                    row.add(Html.of("td", listed(isOne ? what.sources() : line.power(), Set.of(), Html.of("br"))));
-                }
-                table.row(row.toArray());
-            }
-        });
-        return List.of(Html.of("h2", "Inventory"), table.html("inventory"));
+        answered.line("The design does not specify the %s of any host or VM.")
+                .ifPresent(line -> section.add(Html.of("p", line).styled(hasData ? "small" : "")));
+        return section;
     }
 
-    private static String ends(List<String> all) {
-        return all.isEmpty() ? "" : all.getFirst() + " to " + all.getLast();
+    /// Machines share a row if its ranges lose no value, or if there are many with one address each.
+    private static List<List<Line>> rows(List<Line> alike, Set<String> twice, boolean isLong) {
+        boolean isSimple = alike.stream().allMatch(line -> line.addresses().size() < 2);
+        if (alike.size() <= FEW || !(isSimple || isLong) || alike.stream().flatMap(line -> line.addresses().stream()).anyMatch(
+                twice::contains)) {
+            return alike.stream().map(List::of).toList();
+        }
+        List<List<Line>> runs = new ArrayList<>();
+        for (Line line : alike) {
+            if (runs.isEmpty() || !line.continues(runs.getLast())) {
+                runs.add(new ArrayList<>());
+            }
+            runs.getLast().add(line);
+        }
+        return isSimple && runs.size() > MOST_ROWS ? List.of(alike) : runs;
+    }
+
+    private static void add(Table table, List<Line> machines, Set<String> twice) {
+        Alike what = machines.getFirst().alike();
+        int links = machines.stream().mapToInt(line -> line.addresses().size()).max().orElse(0);
+        List<String> addresses = IntStream.range(0, links).mapToObj(i -> range(machines, Line::addresses, i)).toList();
+        String controller = range(machines, line -> List.of(line.controller()), 0);
+        List<String> power = new ArrayList<>();
+        for (int i = 0; i < what.sources().size(); i++) {
+            String outlets = range(machines, Line::outlets, i);
+            power.add(what.sources().get(i) + (outlets.isEmpty() ? "" : " / " + outlets));
+        }
+        table.row(Table.rowHead(Ranges.of(machines.stream().map(Line::name).toList())), what.role(),
+                what.place().isEmpty() ? new Table.Unanswered("", "location") : what.place(),
+                what.size().isEmpty() ? Table.unknown("size") : what.size(),
+                addresses.isEmpty() ? Table.unknown("address") : Html.of("td", listed(addresses, twice)).styled("m"),
+                controller.isEmpty() ? new Table.Unanswered("", "BMC address") : Html.of("td", controller).styled("m"),
+                power.isEmpty() ? new Table.Unanswered("", "power source") : listed(power, Set.of()));
+    }
+
+    private static String range(List<Line> machines, Function<Line, List<String>> values, int index) {
+        return Ranges.of(machines.stream().flatMap(line -> values.apply(line).stream().skip(index).limit(1)).filter(text -> !text.isEmpty())
+                .distinct().toList());
     }
 
     private static Set<String> twice(List<String> all) {
@@ -108,11 +135,11 @@ final class Inventory {
         return all.stream().filter(address -> !seen.add(address) && !address.equalsIgnoreCase("dhcp")).collect(Collectors.toSet());
     }
 
-    private static List<Object> listed(List<String> texts, Set<String> twice, Html between) {
+    private static List<Object> listed(List<String> texts, Set<String> twice) {
         List<Object> parts = new ArrayList<>();
         for (String text : texts) {
             if (!parts.isEmpty()) {
-                parts.add(between);
+                parts.add(Html.of("br"));
             }
             parts.add(text);
             if (twice.contains(text)) {
@@ -156,9 +183,7 @@ final class Inventory {
                         place.map(this::name).orElse(""), size,
                         supplies.stream().flatMap(supply -> supply.source().stream()).map(this::name).toList()),
                 machine.name(), addresses, controller,
-                supplies.stream().flatMap(
-                        supply -> supply.source().map(source -> name(source) + supply.outlet().map(" / "::concat).orElse("")).stream())
-                        .toList());
+                supplies.stream().filter(supply -> supply.source().isPresent()).map(supply -> supply.outlet().orElse("")).toList());
     }
 
     private String name(ElementId id) {

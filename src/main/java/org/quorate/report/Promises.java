@@ -24,7 +24,6 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
-import org.quorate.text.Ranges;
 
 /// States in sentences what the goal matrix promises, and what it does not.
 record Promises(Review review) {
@@ -82,7 +81,8 @@ record Promises(Review review) {
         sentences.addAll(risks(stops.negate().and(cell -> !cell.misses().isEmpty()), "can miss a goal"));
         sentences.addAll(risks(cell -> cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty() && !stops.test(cell),
                 "can miss a goal, because of an accepted risk,"));
-        return "Results without a tick below, other combinations of failures, and times if a step is slower than typical. "
+        return (review.goals().required().isEmpty() ? ""
+                : "Results without a tick below, other combinations of failures, and times if a step is slower than typical. ")
                 + abridged(sentences, "The table shows more risks.");
     }
 
@@ -130,7 +130,7 @@ record Promises(Review review) {
                     .forEach(other -> dependents.computeIfAbsent(other, _ -> new HashSet<>()).add(name));
         }
         return abridged(dependents.entrySet().stream()
-                .map(each -> "Recovering %s also restarts %s.".formatted(each.getKey(), Ranges.sorted(each.getValue()))).toList(),
+                .map(each -> "Recovering %s also restarts %s.".formatted(each.getKey(), Wording.services(each.getValue()))).toList(),
                 "Services by lane shows the other dependencies.");
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinTask;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,9 @@ public final class ReportText {
     /// what the PDF renderer does not do by itself: heads on each page, and signs within a line
     private static final String PAPER =
             "table{-fs-table-paginate:paginate;-fs-page-break-min-height:26mm}.tests{-fs-page-break-min-height:65mm}"
-                    + ".prepare{-fs-page-break-min-height:38mm}"
-                    + ".tests tbody{-fs-page-break-min-height:27mm}.sign,.votes{display:inline-block}h2{-fs-page-break-min-height:32mm}"
+                    + ".fixes{-fs-page-break-min-height:70mm}.prepare{-fs-page-break-min-height:38mm}"
+                    + ".tests tbody{-fs-page-break-min-height:27mm}.sign,.votes,.sample{display:inline-block}"
+                    + "h2{-fs-page-break-min-height:32mm}"
                     + "tbody,.first h2,.first table{-fs-page-break-min-height:0}\n";
 
     private ReportText() {
@@ -89,26 +91,38 @@ public final class ReportText {
         Decisions decisions = new Decisions(review, results, external);
         FrontPage front = new FrontPage(review, decisions.count(), failures.gaps());
         EvidenceSections foundations = new EvidenceSections(review, failures.gaps());
-        FirstPage.Parts first = FirstPage.of(List.of(front.head(), front.verdict()), tables(review, results, decisions));
-        List<Object> rest = List.of(first.continued(), front.notes(),
-                review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
-                front.corrections(), new ErrorEffectsSection(review, results).section(), failures.section(external), foundations.quorum(),
-                foundations.fencing(), capacity.join(),
-                foundations.notes(), foundations.unknown(), foundations.ground(results.all().size() + external.pingTargets()),
-                review.changes().map(Changes::values).orElse(List.of()),
-                review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), sizing.join(), FlowsSection.of(review.facts()),
-                services.join(), Software.of(review),
-                review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
-                tests.join(), upkeep.join(), signatures(review, decisions.count() > 0), ClusterSection.of(review));
+        FindingSections findings = new FindingSections(review);
+        Optional<FoundSection> found = review.found().map(FoundSection::new);
+        FirstPage.Parts first = FirstPage.of(List.of(List.of(front.head()), found.map(FoundSection::summary).orElse(List.of()),
+                List.of(front.verdict()), WorstRisks.of(review, results, external),
+                new NextSteps(review, decisions.count()).section(found.map(FoundSection::steps).orElse(List.of()))),
+                tables(review, results, decisions));
+
+        Scope allUp = Scope.ALL_NODES_UP;
+        Scope drawn = Scope.of(review.facts());
+        // Without a status, there is only one state to tell the design from.
+        Function<List<Html>, List<Html>> design = found.isPresent() ? Scope.DESIGN::mark : Function.identity();
+        Optional<Changes> changes = review.changes();
         List<Html> diagrams = figure.join();
-        return List.of(first.page(), diagrams.getFirst(), rest, diagrams.subList(1, diagrams.size()));
+        return List.of(first.page(), drawn.mark(diagrams.getFirst()), ClusterSection.of(review),
+                found.map(FoundSection::details).orElse(List.of()), first.continued(), front.notes(),
+                drawn.mark(changes.map(each -> each.section(review.rules())).orElse(List.of())), design.apply(findings.fixes()),
+                allUp.mark(new ErrorEffectsSection(review, results).section()), allUp.mark(failures.section(external)),
+                allUp.mark(foundations.quorum()), allUp.mark(foundations.fencing()), allUp.mark(capacity.join()),
+                design.apply(findings.notes()), design.apply(foundations.unknown()),
+                design.apply(foundations.ground(results.all().size() + external.pingTargets())),
+                design.apply(changes.map(Changes::values).orElse(List.of())),
+                changes.filter(_ -> !review.isRefused()).map(each -> each.applying(review.rules())).orElse(List.of()),
+                design.apply(new Inventory(review).section()), drawn.mark(sizing.join()), design.apply(FlowsSection.of(review.facts())),
+                drawn.mark(services.join()), design.apply(Software.of(review)), diagrams.subList(1, diagrams.size()),
+                design.apply(review.isRefused() ? List.of() : Checklist.of(review)), design.apply(Checklist.outside(review)),
+                drawn.mark(tests.join()), drawn.mark(upkeep.join()), signatures(review, decisions.count() > 0));
     }
 
-    /// With errors, empty tables are omitted.
+    /// Empty tables are omitted with errors, and on the full first page of a cluster with a status.
     private static List<FirstPage.Section> tables(Review review, FailureResults results, Decisions decisions) {
         List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
-        tables.removeIf(section -> review.isRefused() && section.table().isEmpty());
+        tables.removeIf(section -> (review.isRefused() || review.found().isPresent()) && section.table().isEmpty());
         PlanSection.of(review).ifPresent(tables::addFirst);
         decisions.optionalSection().ifPresent(tables::add);
         if (!review.goals().columns().isEmpty()) {

@@ -26,18 +26,24 @@ import org.quorate.model.Design;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.FindingEntry;
 import org.quorate.rules.FixForecast;
+import org.quorate.rules.GoalRule;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.Status;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
@@ -53,7 +59,11 @@ import org.quorate.text.Ranges;
 /// What the engines say of a design: all that a report is made of.
 ///
 /// @param hash    the SHA-256 of the design's text, to which signatures are bound
-/// @param causes  what there is to correct, the worst first
+/// @param facts   in the state of the diagram and the procedures: as found if the cluster was healthy, otherwise with all nodes up
+/// @param found   the cluster with its status, if its CIB has one
+/// @param result  of the rules, without missed goals
+/// @param checked what `check` finds: the same, and the missed goals
+/// @param entries those findings in the order and groups of `check`
 /// @param goals   the source of every statement about survival and downtime
 /// @param fresh   the simulation behind the goals, which ignores an imported status
 /// @param failures every single failure, for its effect on fencing and capacity
@@ -65,20 +75,21 @@ public record Review(
         Design design,
         String hash,
         Facts facts,
+        Optional<Facts> found,
         Checker checker,
         CheckResult result,
-        List<Cause> causes,
+        CheckResult checked,
+        List<FindingEntry> entries,
         WhatIf whatIf,
         GoalMatrix goals,
         WhatIf fresh,
         SweepResult failures,
-        QuorumTable quorum,
         Optional<Changes> changes,
         Optional<WhatIf> stayed,
         List<String> files) {
 
     public Review {
-        causes = List.copyOf(causes);
+        entries = List.copyOf(entries);
         files = List.copyOf(files);
     }
 
@@ -87,24 +98,29 @@ public record Review(
     /// @param text   of the design, as in its file
     /// @param status of that CIB
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
-        Facts facts = Facts.of(checker.described(design).topology(), status);
-        CheckResult result = FixForecast.marked(checker, design, facts, checker.check(design, facts));
+        Topology topology = checker.described(design).topology();
+        Facts facts = Facts.of(topology, Status.ifHealthy(status));
+        Optional<Facts> found = status.map(_ -> Facts.of(topology, status));
+        CheckResult result = FixForecast.marked(checker, design, found.orElse(facts), checker.check(design, facts));
         WhatIf fresh = checker.goalSearch(design, facts).whatIf();
-        WhatIf whatIf = status.isEmpty() ? fresh : WhatIf.of(facts, Engine.BUILT_IN);
+        WhatIf whatIf = StartState.of(facts).isImported() ? WhatIf.of(facts, Engine.BUILT_IN) : fresh;
+        GoalMatrix goals = lacksCluster(facts) ? GoalMatrix.EMPTY : checker.allGoals(design, facts, result);
+        CheckResult checked = checker.withGoals(result, design, facts, lacksCluster(facts) ? checker.goals(design, facts, result) : goals);
         return new Review(
                 design,
                 hash(text),
-                facts,
+                StartState.of(facts).isImported() ? facts : facts.withoutStatus(),
+                found,
                 checker,
                 result,
-                Cause.of(checker, design, result),
+                checked,
+                FindingEntry.of(Cause.of(checker, design, checked), facts.withoutStatus()),
                 whatIf,
-                lacksCluster(facts) ? GoalMatrix.EMPTY : checker.allGoals(design, facts, result),
+                goals,
                 fresh,
                 Sweep.of(fresh.facts(), fresh, false).run(1, (_, _) -> {}, () -> false),
-                QuorumTable.of(facts),
                 Optional.empty(),
-                isRefused(facts, result) ? Optional.empty() : seen(facts),
+                Optional.empty(),
                 List.of());
     }
 
@@ -126,13 +142,14 @@ public record Review(
                 : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
         Design before = sources.isEmpty() ? earlier : RuntimeValues.deployed(earlier, alone);
         Design after = sources.isEmpty() ? design : RuntimeValues.deployed(design, alone);
-        Comparison comparison = cluster.isEmpty() ? Comparison.of(before, after, facts.observed(), checker)
-                : Comparison.keepingSettings(before, after, facts.observed(), checker);
+        Optional<Observed> status = found.flatMap(Facts::observed);
+        Comparison comparison = cluster.isEmpty() ? Comparison.of(before, after, Status.ifHealthy(status), checker)
+                : Comparison.keepingSettings(before, after, Status.ifHealthy(status), checker);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
-        return new Review(design, hash, facts, this.checker, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),
-                facts.observed().isPresent() ? stayed
-                        : changed.arePending() && said.cib() && !isRefused() ? after(earlier) : Optional.empty(),
-                files);
+        Optional<Facts> unchanged = status.map(_ -> Facts.of(checker.described(alone).topology(), status));
+        boolean isGuessed = status.isEmpty() && changed.arePending() && said.cib() && !isRefused();
+        return new Review(design, hash, facts, unchanged, this.checker, result, checked, entries, whatIf, goals, fresh, failures,
+                Optional.of(changed), isGuessed ? after(earlier) : Optional.empty(), files);
     }
 
     /// The cluster with the changes, if its services then stand elsewhere than after a fresh start. Only a location constraint that
@@ -143,12 +160,6 @@ public record Review(
         return Optional.of(Facts.of(earlier.topology())).filter(each -> isReleased && nodeNames(each).equals(nodeNames(facts)))
                 .map(each -> WhatIf.changed(each, ChangeScript.beforeThePush(each.topology(), facts.topology()).map(Facts::of), facts))
                 .filter(each -> !elsewhere(facts, each).isEmpty());
-    }
-
-    /// A status that the predictions do not begin with is still better than any guess at where the services run.
-    private static Optional<WhatIf> seen(Facts facts) {
-        return StartState.of(facts).replaced()
-                .map(present -> WhatIf.now(facts, Engine.BUILT_IN, present)).filter(now -> !elsewhere(facts, now).isEmpty());
     }
 
     private static Set<String> nodeNames(Facts facts) {
@@ -185,12 +196,20 @@ public record Review(
     ///
     /// @param names of the files
     public Review importedFrom(List<String> names) {
-        return new Review(design, hash, facts, checker, result, causes, whatIf, goals, fresh, failures, quorum, changes, stayed, names);
+        return new Review(design, hash, facts, found, checker, result, checked, entries, whatIf, goals, fresh, failures, changes, stayed,
+                names);
     }
 
     /// The SHA-256 of a design's text.
     public static String hash(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+    }
+
+    /// Returns a sentence on the states that the report uses; empty if there is no status.
+    public Optional<String> states() {
+        return found.map(_ -> StartState.of(facts).isImported()
+                ? "The diagrams and procedures start from the imported status. Failures are predicted with all nodes up."
+                : "The report starts with the cluster as found. Predictions and procedures use a fresh start, with all nodes up.");
     }
 
     public Rules rules() {
@@ -255,7 +274,8 @@ public record Review(
 
     /// The resources that do not run although nothing has failed.
     List<String> idle() {
-        return stable().fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+        Outcome started = facts.keep(Outcome.class, "started", () -> fresh.next(fresh.running(), List.of()));
+        return started.fates(Turn.IDLE).map(Fate::resource).distinct().toList();
     }
 
     /// The outcome without any event.
@@ -263,12 +283,23 @@ public record Review(
         return facts.keep(Outcome.class, "stable", () -> whatIf.next(whatIf.running(), List.of()));
     }
 
+    /// The quorum with all nodes up.
+    QuorumState quorum() {
+        return QuorumState.of(facts.withoutStatus());
+    }
+
+    /// Whether a rule was skipped for the missing corosync.conf, which page 1 reports.
+    boolean lacksOnlyCorosync(CheckResult.Unjudged skipped) {
+        return skipped.missing() == MissingData.FILE && facts.origins().cib() && quorum().missingFile().isPresent();
+    }
+
     /// `2 cluster nodes may fail while the quorum device answers, and none without it`
     String allowance() {
+        QuorumTable quorum = quorum().table();
         if (facts.votes().device() == 0 || quorum.tolerated().orElse(0) == 0) {
             return quorum.allowance();
         }
-        int without = QuorumOutlook.of(facts).toleratedWithoutDevice().orElse(0);
+        int without = QuorumOutlook.of(facts.withoutStatus()).toleratedWithoutDevice().orElse(0);
         return "%s while the quorum device is reachable, and %s without it".formatted(quorum.allowance(),
                 without == 0 ? "none" : without);
     }
@@ -288,10 +319,24 @@ public record Review(
         return facts.keep(SweepAssumptions.class, "", () -> SweepAssumptions.of(facts));
     }
 
-    /// What is no mistake, and no consequence of one.
-    List<Finding> notes() {
-        Set<Finding> told = corrections().stream().flatMap(Cause::findings).collect(Collectors.toSet());
-        return result.findings().stream().filter(finding -> !told.contains(finding)).toList();
+    /// The entries that do not hold up the signature. Missed goals are decisions.
+    List<FindingEntry> notes() {
+        return entries.stream().filter(entry -> !ofRules(entry).isEmpty() && !needsCorrection(entry)).toList();
+    }
+
+    /// Returns an entry's findings without missed goals.
+    List<Finding> ofRules(FindingEntry entry) {
+        return entry.findings().stream().filter(each -> rules().check(each.rule()).filter(GoalRule.class::isInstance).isEmpty()).toList();
+    }
+
+    private boolean needsCorrection(FindingEntry entry) {
+        return ofRules(entry).stream().anyMatch(Review::needsCorrection);
+    }
+
+    /// `2 errors, 1 warning, 3 info`, as in the verdict of `check`
+    String counts() {
+        return Stream.of(Severity.values()).filter(severity -> severity != Severity.INFO || checked.count(severity) > 0)
+                .map(severity -> severity.counted(checked.count(severity))).collect(Collectors.joining(", "));
     }
 
     /// Whether a finding holds up the signature. A warning about a failure that no goal requires does not.
@@ -300,7 +345,7 @@ public record Review(
     }
 
     /// What has to be corrected: notes are no mistakes.
-    List<Cause> corrections() {
-        return causes.stream().filter(cause -> cause.findings().anyMatch(Review::needsCorrection)).toList();
+    List<FindingEntry> corrections() {
+        return entries.stream().filter(this::needsCorrection).toList();
     }
 }

@@ -62,7 +62,28 @@ final class RollingUpdateSection {
                                         ? "All nodes can be fenced throughout. " : "")
                                 + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
                                         : "Resources on a guest node stop while that guest node is upgraded.")).styled("flow"),
-                order(isFolded ? update.runs() : steps.stream().map(List::of).toList())));
+                order(withSimilarMembers(isFolded ? update.runs() : steps.stream().map(List::of).toList()))));
+    }
+
+    /// In a large cluster, a step names only one moved resource, so consecutive cluster nodes with the same impact share a row.
+    private List<List<Step>> withSimilarMembers(List<List<Step>> steps) {
+        if (review.facts().nodes().clusterNodes().size() <= FEW) {
+            return steps;
+        }
+        List<List<Step>> runs = new ArrayList<>();
+        for (List<Step> run : steps) {
+            Step step = run.getFirst();
+            if (runs.isEmpty() || !step.node().isClusterNode() || !impact(step).equals(impact(runs.getLast().getFirst()))) {
+                runs.add(new ArrayList<>());
+            }
+            runs.getLast().addAll(run);
+        }
+        return runs;
+    }
+
+    private List<?> impact(Step step) {
+        return List.of(step.node().kind(), step.meanwhile(), step.isHarmless(), step.moved().stream().map(Fate::turn).toList(),
+                step.movedBack().size(), step.promoted().stream().map(Fate::resource).toList(), names(step.stopped()), interruption(step));
     }
 
     /// The order depends on where the services stand, which no configuration says.
@@ -93,7 +114,8 @@ final class RollingUpdateSection {
                             Html.of("span", step.meanwhile())));
             if (!others.isEmpty()) {
                 table.row("", Html.of("td", "Repeat this step for %s, one at a time: %s."
-                        .formatted(Count.of(others.size(), "similar node"), Ranges.sorted(others))).with("colspan", "4"));
+                        .formatted(Count.of(others.size(), "similar node"),
+                                step.node().isClusterNode() ? Ranges.all(others) : Ranges.sorted(others))).with("colspan", "4"));
             }
         }
         return Html.of("section", Html.of("p", caveats() + start()), table.html("rolling")).styled(steps.size() <= FEW ? "keep" : "flow");
@@ -109,12 +131,16 @@ final class RollingUpdateSection {
 
     private String away(Step step) {
         String moved = step.moved().isEmpty() && !step.promoted().isEmpty() ? "" : moves(step.moved());
-        boolean isLive = step.promoted().isEmpty() && step.moved().stream().allMatch(fate -> fate.turn() == Turn.MIGRATED);
         return Stream.concat(Stream.of(moved).filter(text -> !text.isEmpty()), step.promoted().stream()
                 .map(fate -> "%s is promoted on %s".formatted(fate.resource(), fate.to().orElseThrow()))).collect(Collectors.joining("; "))
-                + ServiceImpact.of(review.whatIf(), step.out()).longest()
-                        .map(time -> "; interrupted for about %d\u00a0s%s".formatted(time.seconds(), time.addition()))
-                        .orElse(isLive && !step.moved().isEmpty() ? " (live migration)" : "");
+                + interruption(step);
+    }
+
+    private String interruption(Step step) {
+        boolean isLive = step.promoted().isEmpty() && step.moved().stream().allMatch(fate -> fate.turn() == Turn.MIGRATED);
+        return ServiceImpact.of(review.whatIf(), step.out()).longest()
+                .map(time -> "; interrupted for about %d\u00a0s%s".formatted(time.seconds(), time.addition()))
+                .orElse(isLive && !step.moved().isEmpty() ? " (live migration)" : "");
     }
 
     /// `web and ip to node2; db anew on node3`

@@ -21,10 +21,14 @@ final class ServicesSection {
     static List<Html> of(Review review) {
         LanePages pages = new LanePages(review.design(), review.facts());
         List<LanePages.Strip> lanes = pages.lanes(PAGE_WIDTH, PAGE_HEIGHT);
-        return lanes.isEmpty() ? List.of()
-                : List.of(Html.of("section", Html.of("h2", "Services by lane"),
-                        pages.legend(PAGE_WIDTH).map(ServicesSection::figure).stream().toList(),
-                        lanes.stream().flatMap(lane -> lane(lane).stream()).toList()).styled("services"));
+        if (lanes.isEmpty()) {
+            return List.of();
+        }
+        List<Html> parts = lanes.stream().flatMap(lane -> lane(lane).stream()).toList();
+        Html start = Html.of("div", Html.of("h2", "Services by lane"), pages.legend(PAGE_WIDTH).map(ServicesSection::figure).stream()
+                .toList(),
+                parts.stream().limit(1).toList()).styled("keep");
+        return List.of(Html.of("section", start, parts.stream().skip(1).toList()).styled("services"));
     }
 
     private static List<Html> lane(LanePages.Strip lane) {
@@ -33,7 +37,8 @@ final class ServicesSection {
             String part = lane.parts().size() == 1 ? "" : " (part %d of %d)".formatted(i + 1, lane.parts().size());
             parts.add(Html.of("div", Html.of("h3", lane.name() + part), figure(lane.parts().get(i))).styled("keep"));
         }
-        if (!lane.folds().isEmpty()) {
+        // The picture already has the ranges.
+        if (lane.folds().stream().anyMatch(names -> Ranges.range(names).isEmpty())) {
             parts.add(Html.of("p",
                     "Identical stacks: " + lane.folds().stream().map(ServicesSection::members).collect(Collectors.joining("; ")) + ".")
                     .styled("small"));

@@ -3,6 +3,7 @@ package org.quorate.report;
 import java.util.Optional;
 import org.quorate.finding.Severity;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.sweep.Assurance;
 
 /// The signs beside verdicts: each has a shape of its own and a word for those who do not see it.
 enum Sign {
@@ -24,6 +25,10 @@ enum Sign {
     WITHHELD(
             "not promised",
             "<circle cx=\"8\" cy=\"8\" r=\"6.7\" fill=\"none\" stroke=\"#57606A\" stroke-width=\"1.5\"/>"),
+    DEVICE(
+            "has a fence device",
+            "<path d=\"M8 1.5 13.5 3.5V9L11.6 12.4 8 14.6 4.4 12.4 2.5 9V3.5Z\" fill=\"none\" stroke=\"#57606A\""
+                    + " stroke-width=\"1.5\"/>"),
     UNKNOWN(
             "unknown",
             "<circle cx=\"8\" cy=\"8\" r=\"6.7\" fill=\"none\" stroke=\"#57606A\" stroke-width=\"1.5\" stroke-dasharray=\"2.2 1.6\"/>"
@@ -50,6 +55,16 @@ enum Sign {
     /// A note has none.
     static Optional<Sign> of(Severity severity) {
         return severity == Severity.INFO ? Optional.empty() : Optional.of(severity == Severity.ERROR ? ERROR : WARNING);
+    }
+
+    static Sign of(Assurance assurance) {
+        return switch (assurance) {
+            case WORKS -> OK;
+            case HAS_DEVICE -> DEVICE;
+            case CONDITIONAL -> ONLY;
+            case UNKNOWN -> UNKNOWN;
+            case IMPOSSIBLE -> ERROR;
+        };
     }
 
     static Sign of(GoalVerdict verdict) {

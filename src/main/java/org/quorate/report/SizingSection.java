@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
@@ -30,9 +29,19 @@ final class SizingSection {
                     Collectors.groupingBy(member -> text.row(member, true).stream().skip(1).toList(), LinkedHashMap::new,
                             Collectors.toList()));
             alike.forEach((figures, members) -> table
-                    .row(Stream.concat(Stream.of(Table.rowHead(Ranges.of(members))), figures.stream().map(Table::number)).toArray()));
-            parts.add(table.html("sizing"));
+                    .row(cells(members, figures, review.quorum().isAssumed())));
+            parts.add(table.answered().table().html("sizing"));
         });
         return parts;
+    }
+
+    /// @param figures the votes first; the Quorum section has the assumed ones
+    private static Object[] cells(List<String> members, List<String> figures, boolean lacksVotes) {
+        List<Object> cells = new ArrayList<>(List.of(Table.rowHead(Ranges.of(members))));
+        figures.stream().map(Table::number).forEach(cells::add);
+        if (lacksVotes) {
+            cells.set(1, new Table.Unanswered(cells.get(1), ""));
+        }
+        return cells.toArray();
     }
 }

@@ -1,10 +1,14 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.quorate.text.Names;
 
 /// A table with column heads that repeat on each page.
 final class Table {
@@ -12,7 +16,7 @@ final class Table {
     /// so many stay on one page
     private static final int FEW_ROWS = 5;
     /// The measures of a table on page 1, in letters and mm.
-    private static final int LETTERS_IN_LINE = 128;
+    private static final int LETTERS_IN_LINE = 124;
     private static final double LINE = 3.5;
     private static final double PADDING = 1.7;
 
@@ -20,6 +24,23 @@ final class Table {
     private final List<Html> heads = new ArrayList<>();
     private final List<Html.Element> rows = new ArrayList<>();
     private final TreeSet<Integer> groups = new TreeSet<>();
+    private final List<List<Object>> contents = new ArrayList<>();
+
+    /// A cell without an answer.
+    ///
+    /// @param fact names what the design lacks, in the line that replaces a column of such cells; empty: the cell has nothing to add
+    record Unanswered(Object cell, String fact) {}
+
+    /// @param facts what the omitted columns lack
+    record Answered(Table table, List<String> facts) {
+
+        /// Returns a sentence in place of the omitted columns; empty if there are none.
+        ///
+        /// @param pattern has `%s` for the facts
+        Optional<String> line(String pattern) {
+            return facts.isEmpty() ? Optional.empty() : Optional.of(pattern.formatted(Names.listed(facts)));
+        }
+    }
 
     /// @param width in per cent
     Table column(Object head, int width) {
@@ -38,10 +59,42 @@ final class Table {
     /// @param cells each a `td` or `th`, or what is to be in one
     Table row(Object... cells) {
         rows.add(Html.of("tr", IntStream.range(0, cells.length).mapToObj(i -> cell(cells[i])).toList()));
+        contents.add(List.of(cells));
         return this;
     }
 
+    /// Omits the columns in which no row has an answer. The table must have no groups and no joined cells.
+    Answered answered() {
+        List<Integer> kept = new ArrayList<>();
+        Set<String> facts = new LinkedHashSet<>();
+        for (int i = 0; i < heads.size(); i++) {
+            int column = i;
+            List<Unanswered> open = contents.stream().map(row -> row.get(column)).filter(Unanswered.class::isInstance)
+                    .map(Unanswered.class::cast).toList();
+            if (open.isEmpty() || open.size() < contents.size()) {
+                kept.add(column);
+            } else {
+                open.stream().map(Unanswered::fact).filter(fact -> !fact.isEmpty()).findFirst().ifPresent(facts::add);
+            }
+        }
+        int total = kept.stream().mapToInt(widths::get).sum();
+        Table table = new Table();
+        for (int column : kept) {
+            table.widths.add(widths.get(column) * 100 / total);
+            table.heads.add(heads.get(column));
+        }
+        contents.forEach(row -> table.row(kept.stream().map(row::get).toArray()));
+        return new Answered(table, List.copyOf(facts));
+    }
+
+    int columns() {
+        return heads.size();
+    }
+
     private static Html cell(Object content) {
+        if (content instanceof Unanswered open) {
+            return cell(open.cell());
+        }
         boolean isCell = content instanceof Html.Element element && (element.name().equals("td") || element.name().equals("th"));
         return isCell ? (Html) content : Html.of("td", content);
     }
@@ -104,6 +157,10 @@ final class Table {
 
     static Html.Element rowHead(Object... content) {
         return Html.of("th", content).with("scope", "row");
+    }
+
+    static Unanswered unknown(String fact) {
+        return new Unanswered(Html.of("td", "unknown").styled("none"), fact);
     }
 
     /// To be filled in by hand.

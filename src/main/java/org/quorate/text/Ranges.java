@@ -26,6 +26,15 @@ public final class Ranges {
     ///
     /// @param names in their order
     public static String of(List<String> names) {
+        return of(names, MOST);
+    }
+
+    /// The same without omitting a name.
+    public static String all(List<String> names) {
+        return of(names, names.size());
+    }
+
+    private static String of(List<String> names, int most) {
         List<List<String>> runs = new ArrayList<>();
         int start = 0;
         for (int i = 1; i <= names.size(); i++) {
@@ -39,9 +48,9 @@ public final class Ranges {
             }
         }
         List<String> parts = runs.stream().map(run -> run.getFirst() + (run.size() == 1 ? "" : " to " + run.getLast())).toList();
-        return parts.size() <= MOST + 1 ? Names.listed(parts)
-                : "%s and %d more".formatted(String.join(", ", parts.subList(0, MOST)),
-                        runs.stream().skip(MOST).mapToInt(List::size).sum());
+        return parts.size() <= most + 1 ? Names.listed(parts)
+                : "%s and %d more".formatted(String.join(", ", parts.subList(0, most)),
+                        runs.stream().skip(most).mapToInt(List::size).sum());
     }
 
     /// The same for names in any order. Numbers in names are sorted by value.
@@ -76,7 +85,8 @@ public final class Ranges {
                 : Optional.empty();
     }
 
-    private static boolean follows(String name, String next) {
+    /// Whether two names differ only in their last numbers, which are consecutive.
+    public static boolean follows(String name, String next) {
         Matcher one = NUMBERED.matcher(name);
         Matcher other = NUMBERED.matcher(next);
         return one.matches()

@@ -77,12 +77,12 @@ class OneVerdictLawTest {
 
         String report = Answer.to("export", file, "--format", "report").out().replaceAll("<[^>]*>", "");
         if (check.errors().isEmpty()) {
-            int warnings = check.warnings().size();
-            assertThat(report).containsIgnoringCase(inWindow.headline())
-                    .containsIgnoringCase("design has " + (warnings == 0 ? "no errors" : warnings + " warning"));
+            assertThat(report).containsIgnoringCase(inWindow.headline());
         } else {
             assertThat(report).contains("Not ready");
         }
+        assertThat(report).containsPattern(
+                "(design has|Not ready:) %d errors?, %d warning".formatted(check.errors().size(), check.warnings().size()));
     }
 
     private static String describe(JsonNode goal) {

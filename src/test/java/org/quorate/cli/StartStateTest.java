@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.svg.SvgExporter;
 import org.quorate.finding.Finding;
@@ -24,6 +25,8 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// A fresh start puts web on node1; the status has it on node3.
 class StartStateTest {
@@ -54,12 +57,14 @@ class StartStateTest {
         Design design = Importer.read(files, false).design();
         Checker checker = new Checker(Rules.standard());
         Review review = Review.of(design, "", Status.of(Importer.status(files)), checker);
+        Facts found = review.found().orElseThrow();
+        WhatIf whatIf = WhatIf.of(found, Engine.BUILT_IN);
 
-        assertThat(review.whatIf().running().down()).containsExactly("n3");
-        assertThat(Placement.estimate(review.facts()).nodes()).isNotEmpty().allSatisfy(
-                (instance, node) -> assertThat(node).isEqualTo(Optional.ofNullable(review.whatIf().running().placement().get(instance))));
-        assertThat(new SvgExporter().export(design, review.facts(), ExportOptions.DEFAULT).text()).contains(">down<");
-        assertThat(ReportText.bytes(review, Path.of("report.html"))).asString().contains("degraded", "n3 down");
+        assertThat(whatIf.running().down()).containsExactly("n3");
+        assertThat(Placement.estimate(found).nodes()).isNotEmpty().allSatisfy(
+                (instance, node) -> assertThat(node).isEqualTo(Optional.ofNullable(whatIf.running().placement().get(instance))));
+        assertThat(new SvgExporter().export(design, found, ExportOptions.DEFAULT).text()).contains(">down<");
+        assertThat(ReportText.bytes(review, Path.of("report.html"))).asString().contains("As found: ", "n3 is ");
         assertThat(review.result().findings()).extracting(Finding::id)
                 .isEqualTo(checker.check(design).findings().stream().map(Finding::id).toList());
     }
@@ -78,6 +83,7 @@ class StartStateTest {
 
     @Test
     void theReportNamesAFreshStartThatReplacesTheStatus(@TempDir Path folder) throws IOException {
-        assertThat(Answer.to("export", unmanaged(folder), "--format", "report").out()).contains("begin with a fresh start");
+        assertThat(Answer.to("export", unmanaged(folder), "--format", "report").out())
+                .contains("<h2>Diagram <span class=\"state\">All nodes up<");
     }
 }

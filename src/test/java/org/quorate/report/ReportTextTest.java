@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.pdfbox.Loader;
@@ -89,13 +91,13 @@ class ReportTextTest {
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
                         "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
                         "Add a second switch for ring0", "Buy: 1 switch")
-                .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
+                .doesNotContain("Required fixes, worst first", "Impact of unfixed errors");
     }
 
     @Test
     void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
         assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("All services can stay down until repair",
-                "Slowest automatic failover: if ", "is down for about 251", "Possibly slower: db-3", "design has no errors",
+                "Slowest automatic failover: if ", "is down for about 251", "Possibly slower: db-3", "design has 0 errors",
                 "Rack rack-a, or host remote1, or port remote1/port1backup-1 stops", "Tolerated failures",
                 "on one power supply and have lost fencing level 2");
     }
@@ -112,7 +114,7 @@ class ReportTextTest {
         Path folder = Path.of("samples", "review-me");
         Design design = Importer.read(List.of(named(folder.resolve("cib.xml")), named(folder.resolve("corosync.conf"))), false).design();
         assertThat(text(report(design)))
-                .contains("Not ready: 10 fixes required", "10 fixes resolve all 13 findings",
+                .contains("Not ready: 11 errors, 2 warnings", "Resolve the 10 entries under Required fixes",
                         "Related: " + message(design, "FEN-03"),
                         "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 duplicate", "postgresocf:heartbeat:pgsql",
                         "This review does not accept the design")
@@ -126,7 +128,7 @@ class ReportTextTest {
         Design mended = Designs.cluster().nodes(3).links(2).fenceEach().resource("web").design();
 
         assertThat(text(ReportText.html(review(mended).since(found, new Checker(Rules.standard())))))
-                .contains("As found, the cluster does not start apache", harm(found, "REM-01"), harm(found, "REM-19"),
+                .contains("Without the changes, the cluster does not start apache", harm(found, "REM-01"), harm(found, "REM-19"),
                         "Because of its findings (")
                 .doesNotContain("REM-19: apache-with-vm");
         Finding unexplained = new Finding("REM-19", Severity.ERROR, "m", List.of(), List.of(), List.of());
@@ -206,9 +208,11 @@ class ReportTextTest {
         Design design = Designs.cluster().nodes(3).fence("f", "fence_ipmilan", "node1").resource("web").property("stonith-enabled", "false")
                 .property("maintenance-mode", "true").property("no-quorum-policy", "ignore").design();
 
-        assertThat(text(report(design)).split("Fix last: ", -1)).hasSize(2)
-                .satisfies(parts -> assertThat(parts[1].split("Impact of unfixed errors", -1)[0]).contains("FEN-01", "maintenance")
-                        .doesNotContain("QUO-22"));
+        String report = report(design);
+
+        assertThat(Stream.of(report.split("<tr", -1)).filter(row -> row.contains("Fix last: ")).collect(Collectors.joining()))
+                .contains("FEN-01", "maintenance").doesNotContain("QUO-22");
+        assertThat(text(report)).containsPattern("under Required fixes, no\\. \\d and no\\. \\d last");
     }
 
     @Test
@@ -232,14 +236,15 @@ class ReportTextTest {
 
     /// The design is a fixed copy, so the limit applies to the report and not to the contents of a sample.
     @Test
-    void aFixedLargeDesignHasAtMostThirteenPages() throws IOException {
+    void aFixedLargeDesignHasAtMostTwelvePages() throws IOException {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
                 "Goal: complete each failover within 300 s", "down for about 655 s",
-                "Set concurrent-fencing=true", "Assumed concurrent-fencing=false");
+                "Set concurrent-fencing=true", "Assumed concurrent-fencing=false", "10.0.0.11 to 10.0.0.14", "pdu-a1 / 1 to 4",
+                "similar nodes, one at a time: node");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
-            assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(13);
+            assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
         }
     }
 
@@ -278,7 +283,8 @@ class ReportTextTest {
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText
                 .html(review(accepted).since(accepted, Optional.of(design), List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("the cluster has 0 errors and 5 warnings. The design does not change the cluster.", "The design has 4 warnings")
+                .contains("the cluster has 0 errors and 5 warnings. The design does not change the cluster.",
+                        "The design has 0 errors, 4 warnings")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
 
@@ -317,7 +323,7 @@ class ReportTextTest {
     @Test
     void withoutCorosyncConfNothingIsSimplyReady() throws IOException, UnusableFileException {
         assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/sbd-disk.xml"))))))
-                .contains("once corosync.conf is reviewed", "assuming default settings in corosync.conf");
+                .contains("once corosync.conf is reviewed", "may fail, assuming default settings");
     }
 
     @Test
@@ -428,12 +434,12 @@ class ReportTextTest {
         Design found = imported(cib);
         Design changed = imported(cib.replace("<constraints/>",
                 "<constraints><rsc_location id='no' rsc='web' node='n2' score='-INFINITY'/></constraints>"));
-        Optional<Observed> status = Status.ifHealthy(Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
+        Optional<Observed> status = Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))));
         assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, Optional.of(found),
                 List.of("cib.xml"), new Checker(Rules.standard())))))
                 .contains("placed as in the CIB status, Pacemaker will move db; stop web.");
         assertThat(text(ReportText.html(Review.of(found, "", status, new Checker(Rules.standard())))))
-                .contains("According to its files, the cluster runs db on n1");
+                .containsPattern("Nodes and resources As found.* n1online[^.]*db").doesNotContain("According to its files");
     }
 
     @Test

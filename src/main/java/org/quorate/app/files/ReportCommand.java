@@ -7,16 +7,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.LongWork;
-import org.quorate.analysis.Observed;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
-import org.quorate.app.document.DesignSession;
 import org.quorate.app.files.ReportChoice.Format;
 import org.quorate.app.files.ReportChoice.Since;
 import org.quorate.app.shell.Notices;
@@ -27,7 +24,6 @@ import org.quorate.profile.Places;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.simulate.Status;
 import org.quorate.text.Names;
 
 /// Writes the review report of the present design.
@@ -39,7 +35,6 @@ public final class ReportCommand {
             "The report also lists the original findings, the effect of your changes, and how to apply them.";
     private static final String OF_DESIGN = "The report also lists what has improved or worsened since that version.";
 
-    private final DesignSession session;
     private final DesignStore store;
     private final Function<Design, Checker> checkers;
     private final Tasks tasks;
@@ -47,9 +42,8 @@ public final class ReportCommand {
     private final Notices notices;
 
     /// @param checkers returns the checker for a design, with the rules and severities of its profile
-    public ReportCommand(DesignSession session, DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs,
+    public ReportCommand(DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs,
             Notices notices) {
-        this.session = session;
         this.store = store;
         this.checkers = checkers;
         this.tasks = tasks;
@@ -114,9 +108,8 @@ public final class ReportCommand {
         // an ending that somebody has typed counts
         Path kind = file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(pdf|html?)") ? file : Path.of(file + format.ending());
         boolean isUnsaved = store.isUnsaved(reviewed.design());
-        UnaryOperator<Optional<Observed>> start = startState();
         tasks.run("Creating the report", _ -> {
-            Review review = review(reviewed, earlier.get(), start);
+            Review review = review(reviewed, earlier.get());
             byte[] report = ReportText.bytes(review, kind);
             LongWork.checkpoint();
             Optional<String> kept = Places.ofUser().outputFiles().write(file, report);
@@ -127,16 +120,11 @@ public final class ReportCommand {
         }, notices::say, failure -> failed(file.getFileName() + " could not be saved.", failure));
     }
 
-    /// The window's choice also applies to the status of the earlier files, if they have one.
-    private UnaryOperator<Optional<Observed>> startState() {
-        Optional<Observed> shown = session.facts().observed();
-        return session.status().isEmpty() ? Status::ifHealthy : earlier -> shown.map(earlier::orElse);
-    }
-
-    private Review review(Opened reviewed, Optional<Opened> earlier, UnaryOperator<Optional<Observed>> start) {
+    /// The report names the state of each section, so the state that the window shows does not matter.
+    private Review review(Opened reviewed, Optional<Opened> earlier) {
         Design design = reviewed.design();
         Checker checker = checkers.apply(design);
-        Review review = Review.of(design, reviewed.text(), start.apply(earlier.flatMap(Opened::status)), checker);
+        Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status), checker);
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())
                         ? review.importedFrom(found.names())

@@ -166,7 +166,7 @@ class ReportCommandTest {
         Frames.until(() -> window.design().topology().named(Primitive.class, "web").isPresent());
         window.settle();
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("n3");
-        assertThat(report(window, "review.html")).content().contains("n3# echo c", "placed as in the CIB status")
+        assertThat(report(window, "review.html")).content().contains("n3# echo c", "Acceptance tests <span class=\"state\">As found<")
                 .doesNotContain("fresh start");
         window.run(Command.VIEW_HARDWARE);
         Path picture = window.home().resolve("picture.svg");
@@ -176,6 +176,17 @@ class ReportCommandTest {
         window.run(Command.EXPORT_PICTURE);
         Frames.until(() -> Files.exists(picture));
         assertThat(picture).content().contains("state: As found");
+    }
+
+    @Test
+    void theWindowAndTheCommandCreateTheSameReportOnAFailedCluster(TestWindow window) throws Exception {
+        Path cib = Files.copy(Path.of("src/test/resources/cases/recovery/lost-node.xml"), window.home().resolve("cib.xml"));
+        window.open(cib);
+        Frames.until(() -> window.design().topology().named(Primitive.class, "app").isPresent());
+        window.settle();
+
+        assertThat(report(window, "review.html")).content(StandardCharsets.UTF_8).contains("As found: ")
+                .isEqualTo(Answer.to("export", cib.toString(), "--format", "report").out());
     }
 
     @Test

@@ -1,0 +1,71 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.quorate.rules.Cause;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.FindingEntry;
+import org.quorate.rules.FixForecast;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Tells the reader of page 1 what to do, in order.
+final class NextSteps {
+
+    private final Review review;
+    private final int decisions;
+
+    NextSteps(Review review, int decisions) {
+        this.review = review;
+        this.decisions = decisions;
+    }
+
+    /// @param recovery the steps for a cluster that was found in trouble
+    List<Html> section(List<String> recovery) {
+        List<String> steps = new ArrayList<>(recovery);
+        if (!review.facts().origins().cib() || review.facts().nodes().clusterNodes().isEmpty()) {
+            steps.add("Import the complete CIB (the output of cibadmin --query).");
+        }
+        fixes().ifPresent(steps::add);
+        if (decisions > 0) {
+            steps.add("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")));
+        }
+        corosync().ifPresent(steps::add);
+        if (review.isRefused() || review.hasOpenGoals()) {
+            steps.add("Create a new report from the corrected design.");
+        } else {
+            steps.add((review.isAheadOfCluster() ? "Apply the changes. " : "")
+                    + "Go through the preparation checklist, run the acceptance tests, and sign the report.");
+        }
+        return List.of(Html.of("h2", "Next steps"), Html.of("ol", steps.stream().map(step -> Html.of("li", step)).toList()));
+    }
+
+    private Optional<String> fixes() {
+        List<FindingEntry> entries = review.corrections();
+        if (entries.isEmpty()) {
+            return Optional.empty();
+        }
+        long automatic = review.entries().stream().flatMap(entry -> entry.causes().stream()).map(Cause::finding)
+                .filter(finding -> !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()).count();
+        String bound = FixForecast.applies(review.design(), review.result()) ? "" : "up to ";
+        FindingSections table = new FindingSections(review);
+        List<String> last =
+                IntStream.range(0, entries.size()).filter(i -> table.isLast(entries.get(i))).mapToObj(i -> "no. " + (i + 1)).toList();
+        return Optional.of("%s the %s under %s%s.%s".formatted(review.isRefused() ? "Resolve" : "Fix or accept",
+                Count.form(entries.size(), "entry", entries.size() + " entries"), FindingSections.FIXES,
+                last.isEmpty() ? "" : ", %s last".formatted(Names.listed(last)),
+                automatic == 0 ? "" : " quorate fix applies %s%s to the design.".formatted(bound,
+                        Count.of(automatic, "automatic fix", "automatic fixes"))));
+    }
+
+    /// The only place that reports the missing file. Results that depend on it are marked as assumed.
+    private Optional<String> corosync() {
+        long skipped = review.result().unjudged().stream().filter(review::lacksOnlyCorosync).map(CheckResult.Unjudged::rule).distinct()
+                .count();
+        return review.quorum().missingFile().map(assumed -> assumed
+                + " Copy /etc/corosync/corosync.conf from a node, and import it with the CIB."
+                + (skipped == 0 ? "" : " %s the file.".formatted(Count.of(skipped, "skipped rule needs", "skipped rules need"))));
+    }
+}
