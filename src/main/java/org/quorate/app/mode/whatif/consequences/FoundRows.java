@@ -12,7 +12,6 @@ import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
-import org.quorate.model.Resource;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.found.FoundEntry;
 import org.quorate.simulate.found.FoundState;
