@@ -25,7 +25,7 @@ final class FirstPage {
     private static final int LETTERS_IN_NOTE = 126;
 
     /// @param note text or markup below the table
-    /// @param together so many rows stay together on page 1
+    /// @param together a table with at most so many rows is not divided
     record Section(String title, Table table, String style, Object note, int together) {
 
         Section(String title, Table table, String style, Object note) {
@@ -38,7 +38,7 @@ final class FirstPage {
         }
 
         private int leastRows() {
-            return Math.min(together, table.size());
+            return table.size() <= together ? table.size() : 1;
         }
 
         private Html noteHtml() {

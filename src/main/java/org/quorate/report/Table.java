@@ -14,7 +14,7 @@ import org.quorate.text.Names;
 final class Table {
 
     /// so many stay on one page
-    private static final int FEW_ROWS = 5;
+    private static final int FEW_ROWS = 3;
     /// The measures of a table on page 1, in letters and mm.
     private static final int LETTERS_IN_LINE = 124;
     private static final double LINE = 3.5;
