@@ -130,7 +130,7 @@ final class MatrixSection {
                 cell.verdict().map(this::sign).stream().toList(), lines(ClusterRows.entry(cell)),
                 cell.mayLoseData() ? Html.of("small", "may lose data") : "",
                 cell.manualSteps().isEmpty() ? "" : Html.of("small", GoalTable.MANUAL)).styled(style);
-        if (cell.worst().isEmpty() && cell.gap().isPresent() && !cell.isCutShort() && !cell.isConditional()) {
+        if (cell.isUnanswered()) {
             return new Table.Unanswered(html, "%s failures (%s)".formatted(column.kind().word(), cell.gap().orElseThrow().label()));
         }
         return html;

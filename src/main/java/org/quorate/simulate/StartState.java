@@ -1,12 +1,10 @@
 package org.quorate.simulate;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Startup;
@@ -103,18 +101,6 @@ public final class StartState {
 
     private static Placement placement(LiveClusterState live) {
         return Placement.of(live.problem(), live.start().assignment());
-    }
-
-    /// Describes the imported state for a sentence; empty for a fresh start.
-    public Optional<String> description() {
-        return imported().map(live -> {
-            List<String> estimated = facts.topology().all(Primitive.class)
-                    .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).map(Primitive::name)
-                    .filter(live.placedAnew()::contains).toList();
-            return "services placed as in the CIB status"
-                    + (estimated.isEmpty() ? "" : " (estimated for %s)".formatted(Names.listed(estimated, 3)))
-                    + (live.down().isEmpty() ? "" : " and %s down".formatted(Names.listed(live.down(), 3)));
-        });
     }
 
     /// Names the state for a command that uses only a healthy status.

@@ -3,6 +3,7 @@ package org.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Recoveries that need fencing, and the reasons that `simulate` gives.
@@ -22,6 +23,14 @@ class RecoveryCasesTest {
         assertThat(answer.unfenced()).containsExactly("remote1 []");
         assertThat(resource(answer, "app").path("turn").asText()).isEqualTo("blocked");
         assertThat(resource(answer, "app").path("reason").asText()).isEqualTo("may-still-run");
+    }
+
+    @Test
+    @Tag("wording")
+    void whatWasFoundBlockedIsNoFaultOfTheDesign() {
+        String text = Answer.to("simulate", CASES + "lost-node.xml", "--now", "--do", "standby:node1").out();
+
+        assertThat(text).contains("Already stopped or blocked").doesNotContain("even without a failure");
     }
 
     @Test

@@ -51,25 +51,4 @@ class StatusStartTest {
                 <nvpair id="f" name="fail-count-web#monitor_10000" value="1"/></instance_attributes></transient_attributes><lrm id="3">
                 """))).imported()).isEmpty();
     }
-
-    @Test
-    void whatTheStatusDoesNotPlaceIsNamed() throws IOException, UnusableFileException {
-        String seen = "services placed as in the CIB status";
-        assertThat(StartState.of(seen(UnaryOperator.identity())).description()).contains(seen);
-        assertThat(StartState.of(seen(cib -> cib.replace("</resources>",
-                "<primitive id='mail' class='ocf' provider='pacemaker' type='Dummy'/></resources>"))).description())
-                .contains(seen + " (estimated for mail)");
-        assertThat(StartState.of(seen(cib -> cib.replace("<constraints/>",
-                "<constraints><rsc_location id='no' rsc='web' node='n3' score='-INFINITY'/></constraints>"))).description())
-                .contains(seen + " (estimated for web)");
-    }
-
-    @Test
-    void aCloneThatRunsIsNoEstimate() throws IOException, UnusableFileException {
-        Facts facts = seen(cib -> cib.replace("<primitive id=\"web\"",
-                "<clone id='webs'><meta_attributes id='m'><nvpair id='n' name='clone-max' value='1'/></meta_attributes><primitive id='web'")
-                .replace("</primitive>", "</primitive></clone>"));
-
-        assertThat(StartState.of(facts).description()).contains("services placed as in the CIB status");
-    }
 }

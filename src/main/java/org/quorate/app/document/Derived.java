@@ -72,6 +72,11 @@ public final class Derived<I, T> {
         return Optional.ofNullable(value);
     }
 
+    /// The result for the present design; empty while there is only an older one.
+    public Optional<T> current() {
+        return stale ? Optional.empty() : value();
+    }
+
     /// Whether a newer value is being computed.
     public boolean isStale() {
         return stale && needed.getValue();

@@ -22,11 +22,15 @@ import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.StoppedServices;
 import org.quorate.text.Abbreviations;
+import org.quorate.text.Names;
 
 /// The texts of a goal matrix in lines and columns, for the window and for pictures.
 ///
-/// @param lines the folded services, then quorum and fencing
-public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line> lines) {
+/// @param lines      the folded services, then quorum and fencing
+/// @param unanswered the missing data of each kind that no goal requires and that has no failure to simulate
+public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line> lines, Map<FailureKind, String> unanswered) {
+
+    public static final GoalTable EMPTY = new GoalTable(List.of(), List.of(), List.of(), Map.of());
 
     public static final String CORNER = "Service and goal";
     public static final String DATA_LOSS = "may lose data";
@@ -80,7 +84,37 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         List<Box> quorum = boxes(columns.values(), each -> Box.plain(cluster.quorum(each, matrix)));
         lines.add(new Line(cluster.quorumHeading(), quorum, Optional.empty()));
         lines.add(new Line(cluster.fencingHeading(), boxes(columns.values(), each -> Box.plain(cluster.fencing(each))), Optional.empty()));
-        return new GoalTable(List.copyOf(columns.keySet()), List.copyOf(headings), List.copyOf(lines));
+        return new GoalTable(List.copyOf(columns.keySet()), List.copyOf(headings), List.copyOf(lines), unanswered(matrix));
+    }
+
+    private static Map<FailureKind, String> unanswered(GoalMatrix matrix) {
+        Map<FailureKind, String> missing = new EnumMap<>(FailureKind.class);
+        for (GoalColumn column : matrix.columns()) {
+            List<GoalCell> cells = matrix.cells().stream().filter(cell -> cell.kind() == column.kind()).toList();
+            if (column.failures().isEmpty() && !cells.isEmpty()
+                    && cells.stream().allMatch(cell -> cell.verdict().isEmpty() && cell.isUnanswered())) {
+                missing.put(column.kind(), cells.getFirst().gap().orElseThrow().label());
+            }
+        }
+        return missing;
+    }
+
+    /// Omits the columns for which [#omission] has one line.
+    public GoalTable answered() {
+        List<Integer> kept = IntStream.range(0, kinds.size()).filter(column -> !unanswered.containsKey(kinds.get(column))).boxed().toList();
+        if (kept.isEmpty()) {
+            return new GoalTable(kinds, headings, lines, Map.of());
+        }
+        List<Line> shorter =
+                lines.stream().map(line -> new Line(line.heading(), kept.stream().map(line.boxes()::get).toList(), line.row())).toList();
+        return new GoalTable(kept.stream().map(kinds::get).toList(), kept.stream().map(headings::get).toList(), shorter, unanswered);
+    }
+
+    /// Returns a sentence about the columns without any answer; it can be empty.
+    public String omission() {
+        List<String> missing = Stream.of(FailureKind.values()).filter(unanswered::containsKey)
+                .map(kind -> "%s failures (%s)".formatted(kind.word(), unanswered.get(kind))).toList();
+        return missing.isEmpty() ? "" : "Unknown, because the design lacks the data: %s.".formatted(Names.listed(missing));
     }
 
     private static List<Box> boxes(Collection<Optional<GoalColumn>> columns, Function<GoalColumn, Box> box) {
@@ -122,6 +156,13 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         }
         List<Entry> titles = IntStream.range(0, kinds.size())
                 .mapToObj(column -> (headings.get(column).detail().isEmpty() ? earlier.headings : headings).get(column)).toList();
-        return new GoalTable(kinds, titles, List.copyOf(completed));
+        Map<FailureKind, String> missing = new HashMap<>(unanswered);
+        for (int column = 0; column < kinds.size(); column++) {
+            FailureKind kind = kinds.get(column);
+            if (lines.getLast().boxes().get(column).equals(PENDING) && earlier.unanswered.containsKey(kind)) {
+                missing.put(kind, earlier.unanswered.get(kind));
+            }
+        }
+        return new GoalTable(kinds, titles, List.copyOf(completed), missing);
     }
 }

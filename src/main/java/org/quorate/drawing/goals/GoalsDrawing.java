@@ -44,7 +44,7 @@ public final class GoalsDrawing {
     }
 
     public static DisplayList of(GoalOverview overview) {
-        return new GoalsDrawing(overview.table()).draw(overview);
+        return new GoalsDrawing(overview.table().answered()).draw(overview);
     }
 
     private DisplayList draw(GoalOverview overview) {
@@ -55,6 +55,7 @@ public final class GoalsDrawing {
         for (int line = 0; line < table.lines().size(); line++) {
             line(line);
         }
+        paragraph(table.omission(), Sketch.TEXT);
         legend();
         paragraph(GoalTable.NOTE + ".", Sketch.TEXT);
         if (!matrix.scenarios().isEmpty()) {

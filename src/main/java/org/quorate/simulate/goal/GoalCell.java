@@ -91,6 +91,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return is(GoalVerdict.MET) ? Optional.of(GoalVerdict.ACCEPTED) : verdict;
     }
 
+    /// Whether missing data leaves nothing to simulate.
+    public boolean isUnanswered() {
+        return worst().isEmpty() && gap().isPresent() && !isCutShort() && !isConditional();
+    }
+
     /// Whether the verdict is unknown only because of open [#conditions]. The gap then says "Met if…".
     public boolean isConditional() {
         return is(GoalVerdict.UNKNOWN) && conditions.stream().anyMatch(Assumption::isOpen);

@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +19,12 @@ import org.quorate.model.CibBoolean;
 /// @param start   what is up, and what runs where
 /// @param off     cluster nodes that are down, fenced or lost
 /// @param granted the tickets that the cluster has
-/// @param placedAnew the resources that come to run on a node where the status does not have them
 /// @param stopped the resources that a failure keeps stopped, with their remote and guest nodes
 /// @param connecting the remote nodes and failed guest nodes that are up only if the pending actions succeed
 /// @param blocked the resources that Pacemaker neither stops nor recovers
 /// @param stuck   the nodes that stay unclean, because their fencing fails
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
-        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked, List<FenceTarget> stuck) {
+        List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked, List<FenceTarget> stuck) {
 
     /// @param stuck the cluster and remote nodes whose fencing fails
     public static LiveClusterState of(ReportedStatus status, List<FenceTarget> stuck) {
@@ -52,7 +50,7 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
                 set(problem, node -> known.node(node.index()).standby() || isSetWhileAway(known, node, "standby")),
                 set(problem, node -> known.node(node.index()).maintenance() || isSetWhileAway(known, node, "maintenance")),
                 problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
-                placedAnew(known, start.assignment()), StoppedByFailure.in(known, start.assignment()),
+                StoppedByFailure.in(known, start.assignment()),
                 names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known), stuck);
     }
 
@@ -89,18 +87,6 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
     /// Returns the nodes of all kinds that are down.
     public List<String> down() {
         return Stream.concat(off.stream(), stopped.stream().flatMap(each -> each.node().stream())).toList();
-    }
-
-    private static Set<String> placedAnew(ClusterState seen, Assignment atRest) {
-        SchedulingProblem problem = seen.problem();
-        Set<List<String>> places = new HashSet<>();
-        for (Item item : problem.items) {
-            seen.activity(item).nodes().forEach(node -> places.add(List.of(item.base, problem.nodes.get(node).name())));
-        }
-        Set<String> anew = new HashSet<>();
-        atRest.places().forEach((instance, placed) -> placed.runsOn().map(node -> List.of(problem.configured(instance), node))
-                .filter(place -> !places.contains(place)).ifPresent(place -> anew.add(place.getFirst())));
-        return anew;
     }
 
     private static List<String> names(SchedulingProblem problem, Predicate<SchedulerNode> which) {

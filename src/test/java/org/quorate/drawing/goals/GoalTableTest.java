@@ -45,6 +45,18 @@ class GoalTableTest {
     }
 
     @Test
+    void columnsWithoutAnyAnswerBecomeOneLine() {
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("web").design();
+        Facts facts = Facts.of(design.topology());
+        GoalTable all = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, FailureKind.SINGLE), facts);
+        GoalTable begun = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.HOST)), facts);
+
+        assertThat(all.answered().kinds()).contains(FailureKind.HOST).doesNotContain(FailureKind.RACK, FailureKind.POWER);
+        assertThat(all.answered().omission()).contains("rack failures (no racks)");
+        assertThat(begun.completedFrom(all).answered().kinds()).isEqualTo(all.answered().kinds());
+    }
+
+    @Test
     void withoutGoalsTheServicesThatOneFailureStopsAreMarked() {
         Design design = Designs.cluster().hosts(3).fenceEach().resource("free").resource("pinned").confine("pinned", "node1")
                 .resource("off").meta("off", "target-role", "Stopped").design();

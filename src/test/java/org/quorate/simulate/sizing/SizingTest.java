@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.cib.XmlElement;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.simulate.Status;
@@ -35,7 +37,7 @@ class SizingTest {
     }
 
     @Test
-    void importedConnectionsIncludePendingActions() throws Exception {
+    void connectionsAreAsFoundUntilAnEditAddsThePendingActions() throws Exception {
         String history = """
                 <lrm_resource id="%1$s" class="ocf" provider="pacemaker" type="remote">
                   <lrm_rsc_op id="%1$s_last_0" operation_key="%1$s_%2$s_0" operation="%2$s" call-id="1" rc-code="0" op-status="0"
@@ -49,9 +51,13 @@ class SizingTest {
         Designs designs = Designs.cluster().nodes(2).fenceEach().remote("moving").confine("moving", "node1").remote("stopped")
                 .remote("added").confine("added", "node1");
 
-        Connections connections = Connections.of(
-                Facts.of(designs.design().topology(), Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))))));
+        XmlElement status = Importer.status(List.of(new NamedText("cib.xml", cib))).orElseThrow();
 
+        Connections found = Connections.of(Facts.of(designs.design().topology(), Status.of(Optional.of(status))));
+        Connections connections = Connections.of(Facts.of(designs.design().topology(), Optional.of(new Status(status, false, true))));
+
+        assertThat(found.heldBy("node2")).extracting(Connection::node).containsExactly("moving");
+        assertThat(found.heldBy("node1")).isEmpty();
         assertThat(connections.heldBy("node1")).extracting(Connection::node).contains("moving", "added");
         assertThat(connections.notConnected()).isEmpty();
     }

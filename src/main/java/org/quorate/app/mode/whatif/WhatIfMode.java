@@ -103,7 +103,7 @@ public final class WhatIfMode implements Mode {
     public WhatIfMode(DesignSession session, Selection selection, Tasks tasks, Actions actions, CanvasView canvas, Views views, WindowFrame frame, Dialogs dialogs,
                       Function<Meaning, List<Finding>> doubting, Function<Design, Checker> checkers) {
         sought = new Derived<>(session, _ -> session.meaning(), doubting, tasks.background(), tasks.foreground(), Duration.ofMillis(10), seeks);
-        sought.listen(() -> doubts.set(sought.value().orElse(List.of())));
+        sought.listen(() -> doubts.set(sought.current().orElse(List.of())));
         this.session = session;
         this.selection = selection;
         this.actions = actions;

@@ -51,7 +51,7 @@ final class GoalGrid extends ScrollPane {
     private final DoubleProperty columnWidth = new SimpleDoubleProperty(LEAST_COLUMN);
     private final ObservableValue<Double> scrolled = content.parentProperty().flatMap(Node::layoutXProperty).map(x -> -x.doubleValue())
             .orElse(0.0);
-    private GoalTable table = new GoalTable(List.of(), List.of(), List.of());
+    private GoalTable table = GoalTable.EMPTY;
     private Set<FailureKind> dimmed = Set.of();
     private Position current = new Position(0, 0);
 

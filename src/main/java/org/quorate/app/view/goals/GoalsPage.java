@@ -45,6 +45,9 @@ final class GoalsPage extends BorderPane {
     private final ScrollPane side;
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private Optional<GoalTask.Result> shown = Optional.empty();
+    private final Label omission = Labels.wrapped("");
+    /// With the columns that [#table] omits.
+    private Optional<GoalTable> whole = Optional.empty();
     private Optional<GoalTable> table = Optional.empty();
     /// Until the user chooses a cell or works in its side panel, the worst one is current.
     private boolean isChosen;
@@ -66,7 +69,9 @@ final class GoalsPage extends BorderPane {
         restarts.setMinWidth(USE_PREF_SIZE);
         restarts.setOnAction(_ -> task.setIncludesRestarts(restarts.isSelected()));
         Label note = Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted");
-        VBox below = new VBox(4, note, restarts);
+        omission.setId("goals-omission");
+        omission.managedProperty().bind(omission.textProperty().isNotEmpty());
+        VBox below = new VBox(4, omission, note, restarts);
         below.setMinHeight(USE_PREF_SIZE);
         VBox main = new VBox(header, grid, below, footer);
         VBox.setVgrow(footer, Priority.ALWAYS);
@@ -98,11 +103,13 @@ final class GoalsPage extends BorderPane {
     /// Forgets the results of another design.
     void reset() {
         shown = Optional.empty();
+        whole = Optional.empty();
         table = Optional.empty();
+        omission.setText("");
         isChosen = false;
         isAsking = false;
         header.show("Simulating failures…", "");
-        grid.show(new GoalTable(List.of(), List.of(), List.of()));
+        grid.show(GoalTable.EMPTY);
         footer.getChildren().clear();
         details.showText("", "");
         update();
@@ -185,12 +192,16 @@ final class GoalsPage extends BorderPane {
         Optional<Object> explained = explained().filter(_ -> focus().filter(focus -> focus.cell().isCutShort()).isEmpty());
         GoalOverview overview = result.overview();
         shown = Optional.of(result);
-        table = Optional.of(table.map(overview.table()::completedFrom).orElse(overview.table()));
+        Optional<FailureKind> chosenKind = table.map(_ -> kind());
+        whole = Optional.of(whole.map(overview.table()::completedFrom).orElse(overview.table()));
+        table = Optional.of(whole.get().answered());
+        omission.setText(table.get().omission());
         header.show(overview, Services.of(editing.session().facts()));
         footer.show(overview);
         grid.show(table.get());
         if (isChosen) {
-            grid.select(service.flatMap(this::lineOf).orElse(grid.current().line()), grid.current().column());
+            int column = chosenKind.map(table.get().kinds()::indexOf).filter(index -> index >= 0).orElse(grid.current().column());
+            grid.select(service.flatMap(this::lineOf).orElse(grid.current().line()), column);
         } else {
             selectWorst(IntStream.range(0, table.get().lines().size()));
         }

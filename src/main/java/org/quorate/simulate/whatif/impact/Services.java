@@ -13,6 +13,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.text.Names;
@@ -45,11 +46,13 @@ public final class Services {
 
     private static final int NAMED_DISABLED = 3;
 
+    private final Facts facts;
     private final DisabledResources disabled;
     private final List<Unit> units;
     private final Set<String> names;
 
     private Services(Facts facts) {
+        this.facts = facts;
         disabled = DisabledResources.of(facts);
         units = facts.resources().topLevel().map(resource -> unit(facts, resource)).filter(unit -> unit.kind() != Kind.INTERNAL).toList();
         names = units.stream().filter(Unit::isService).map(Unit::name).collect(Collectors.toUnmodifiableSet());
@@ -80,8 +83,11 @@ public final class Services {
     public Optional<String> neverRunning(ClusterCondition... states) {
         List<String> idle = idle(states).filter(member -> !disabled.contains(member))
                 .map(member -> member + disabled.need(member).map(" (%s)"::formatted).orElse("")).toList();
-        return idle.isEmpty() ? Optional.empty()
-                : Optional.of("Stopped even without a failure, and therefore not counted: %s.".formatted(Names.first(idle, Prose.MOST)));
+        if (idle.isEmpty()) {
+            return Optional.empty();
+        }
+        String when = StartState.of(facts).isImported() ? "Already stopped or blocked" : "Stopped even without a failure";
+        return Optional.of("%s, and therefore not counted: %s.".formatted(when, Names.first(idle, Prose.MOST)));
     }
 
     /// Returns a plain remark about the disabled ones.

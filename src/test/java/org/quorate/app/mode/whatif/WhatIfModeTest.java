@@ -94,8 +94,12 @@ class WhatIfModeTest {
         window.run(Command.WHAT_IF_MODE);
         Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("Corosync address")));
         window.open(TestWindow.threeNodes());
-        window.run(Command.WHAT_IF_MODE);
-        Frames.until(() -> window.lookup(".doubts").queryAll().stream().noneMatch(Node::isVisible));
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.run(Command.WHAT_IF_MODE);
+            assertThat(window.lookup(".doubts").queryAllAs(Node.class)).as("those of the closed design").noneMatch(Node::isVisible);
+        }
+        window.settle();
+        assertThat(window.lookup(".doubts").queryAllAs(Node.class)).noneMatch(Node::isVisible);
     }
 
     @Test
