@@ -1,5 +1,6 @@
 package org.quorate.app.view.goals;
 
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
@@ -31,8 +32,9 @@ final class GoalsFooter extends HBox {
         setMinHeight(USE_PREF_SIZE);
     }
 
-    void show(GoalOverview overview) {
-        getChildren().setAll(scenarios(overview), assumptions(overview.matrix()));
+    /// @param omission a sentence about the columns that the matrix omits; it can be empty
+    void show(GoalOverview overview, String omission) {
+        getChildren().setAll(scenarios(overview), assumptions(overview.matrix(), omission));
     }
 
     private Node scenarios(GoalOverview overview) {
@@ -49,8 +51,12 @@ final class GoalsFooter extends HBox {
         return box;
     }
 
-    private Node assumptions(GoalMatrix matrix) {
-        List<String> sentences = AlikeConditions.sentences(matrix.assumptions());
+    private Node assumptions(GoalMatrix matrix, String omission) {
+        List<String> sentences = new ArrayList<>(AlikeConditions.sentences(matrix.assumptions()));
+        if (!omission.isEmpty()) {
+            // The conditions of goals matter more, and the list shows only its first lines.
+            sentences.add(matrix.required().isEmpty() ? 0 : sentences.size(), omission);
+        }
         Hyperlink add = GoalControls.link("goals-add-data", "Add missing data…", addData);
         add.setVisible(details.hasMissingData(matrix));
         String text = sentences.isEmpty() ? "None" : String.join("\n", sentences);

@@ -45,7 +45,6 @@ final class GoalsPage extends BorderPane {
     private final ScrollPane side;
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private Optional<GoalTask.Result> shown = Optional.empty();
-    private final Label omission = Labels.wrapped("");
     /// With the columns that [#table] omits.
     private Optional<GoalTable> whole = Optional.empty();
     private Optional<GoalTable> table = Optional.empty();
@@ -69,9 +68,7 @@ final class GoalsPage extends BorderPane {
         restarts.setMinWidth(USE_PREF_SIZE);
         restarts.setOnAction(_ -> task.setIncludesRestarts(restarts.isSelected()));
         Label note = Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted");
-        omission.setId("goals-omission");
-        omission.managedProperty().bind(omission.textProperty().isNotEmpty());
-        VBox below = new VBox(4, omission, note, restarts);
+        VBox below = new VBox(4, note, restarts);
         below.setMinHeight(USE_PREF_SIZE);
         VBox main = new VBox(header, grid, below, footer);
         VBox.setVgrow(footer, Priority.ALWAYS);
@@ -105,7 +102,6 @@ final class GoalsPage extends BorderPane {
         shown = Optional.empty();
         whole = Optional.empty();
         table = Optional.empty();
-        omission.setText("");
         isChosen = false;
         isAsking = false;
         header.show("Simulating failures…", "");
@@ -195,9 +191,8 @@ final class GoalsPage extends BorderPane {
         Optional<FailureKind> chosenKind = table.map(_ -> kind());
         whole = Optional.of(whole.map(overview.table()::completedFrom).orElse(overview.table()));
         table = Optional.of(whole.get().answered());
-        omission.setText(table.get().omission());
         header.show(overview, Services.of(editing.session().facts()));
-        footer.show(overview);
+        footer.show(overview, table.get().omission());
         grid.show(table.get());
         if (isChosen) {
             int column = chosenKind.map(table.get().kinds()::indexOf).filter(index -> index >= 0).orElse(grid.current().column());

@@ -290,7 +290,7 @@ class GoalsViewTest {
 
     @Test
     void theCurrentCellAndTheNamesStayVisibleWhenTheWidthChanges() throws Exception {
-        show(plain);
+        show(plain.withGoals(List.of(new ServiceGoal(List.of("shop"), FailureKind.SINGLE, Optional.empty()))));
         tap(KeyCode.END);
         Region grid = window.lookup("#goal-grid").query();
         for (int width : List.of(600, 320, 900, 500)) {
@@ -304,6 +304,14 @@ class GoalsViewTest {
                 assertThat(cell.getMaxX()).isLessThanOrEqualTo(inScene(grid).getMaxX());
             });
         }
+    }
+
+    @Test
+    void aKindWithoutHardwareOrGoalIsOneLine() throws Exception {
+        show(plain);
+
+        assertThat(window.lookup("#goal-0-site").tryQuery()).isEmpty();
+        assertThat(window.labels("#goals-footer .label")).anyMatch(text -> text.contains("site failures (no sites)"));
     }
 
     private static Bounds inScene(Node node) {
