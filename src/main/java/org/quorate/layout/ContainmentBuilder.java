@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
@@ -70,6 +72,7 @@ final class ContainmentBuilder {
         topology.all(QuorumDevice.class).forEach(device ->
                 add(device.id(), Kind.QUORUM_DEVICE, device.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), 0));
         new FenceBoxes(facts, design.diagram(), this, common).add();
+        topology.all(Resource.class).forEach(this::representByMember);
         topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note)));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
         Box root = CablingPlan.addTo(family.tree(), topology, false);
@@ -200,6 +203,12 @@ final class ContainmentBuilder {
     void standsFor(ElementId id, BoxId box) {
         standIns.putIfAbsent(id, box);
         instances.computeIfAbsent(id, _ -> new ArrayList<>()).add(box);
+    }
+
+    /// A group or clone without a box, such as one of fence devices, is found at its first member.
+    private void representByMember(Resource resource) {
+        facts.resources().primitives(resource).map(member -> standIns.get(member.id())).filter(Objects::nonNull).findFirst()
+                .ifPresent(box -> standIns.putIfAbsent(resource.id(), box));
     }
 
     /// The box of a node that is in the tree already.

@@ -86,6 +86,12 @@ final class ManagedBoxes {
     }
 
     private void addService(Resource resource) {
+        List<Primitive> members = facts.resources().primitives(resource).toList();
+        boolean isCollective = resource instanceof Group || resource instanceof Clone;
+        if (isCollective && !members.isEmpty() && members.stream().noneMatch(this::isService)) {
+            // Fence devices, connections and VMs have boxes of their own.
+            return;
+        }
         switch (resource) {
             case Primitive primitive -> {
                 if (isService(primitive)) {

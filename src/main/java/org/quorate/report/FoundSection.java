@@ -130,7 +130,8 @@ final class FoundSection {
             String name = instance.replaceFirst(":\\d+$", "");
             boolean isConnection = facts.topology().named(Primitive.class, name).map(Primitive::isRemoteConnection)
                     .orElseGet(() -> found.condition(name).isPresent() || occupied.contains(name));
-            String label = name + (isConnection ? " (connection)" : placement.promoted().contains(instance) ? " (promoted)" : "");
+            String role = placement.node(instance).flatMap(found::fencing).isPresent() ? " (unclean, was promoted)" : " (promoted)";
+            String label = name + (isConnection ? " (connection)" : placement.promoted().contains(instance) ? role : "");
             placement.node(instance).ifPresent(node -> active.computeIfAbsent(node, _ -> new LinkedHashSet<>()).add(label));
         }
         return active;

@@ -78,6 +78,16 @@ class ConfigurationDrawingTest {
     }
 
     @Test
+    void groupsAndClonesOfWhatHasItsOwnBoxAreNotInTheTray() {
+        Design design = Designs.cluster().hosts(2).fenceAt("one", "fence_ipmilan", "node1").group("devices", "one")
+                .fenceAt("two", "fence_ipmilan", "node2").clone("copies", "two").guest("vm", "guest").group("machines", "vm").design();
+        Facts facts = Facts.of(design.topology());
+        Containment containment = Containment.of(design, facts, Placement.estimate(facts));
+        assertThat(texts(design)).contains("guest").doesNotContain("Not placed");
+        assertThat(containment.standIn(Designs.id("devices"))).isPresent().isEqualTo(containment.standIn(Designs.id("one")));
+    }
+
+    @Test
     void setsAreLinksBetweenThoseThatDependOnEachOther() {
         Design design = EveryKind.design();
         assertThat(links(design, LinkKind.ORDER, "sequence")).containsExactlyInAnyOrder("ip before db", "db before web");

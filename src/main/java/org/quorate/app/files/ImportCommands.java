@@ -150,7 +150,8 @@ public final class ImportCommands {
     private void open(String name, Found found, Optional<Boolean> usesTimes) {
         Opened opened = Opened.imported(found);
         store.open(opened);
-        note.show(found.names().size() > 1 ? "The cluster" : name, found, opened.remarks(), MissingFiles.of(session.facts()), usesTimes);
+        note.show(found.names().size() > 1 ? "The cluster" : name, found, opened.remarks(), MissingFiles.summary(session.facts()),
+                usesTimes);
     }
 
     /// A spreadsheet adds its hosts to the open design; for a cluster, the user decides.
@@ -194,14 +195,14 @@ public final class ImportCommands {
         imported.problems().forEach(problem -> lines.add(problem.toString()));
         if (merged.changes().isEmpty()) {
             store.find(found);
-            note.show(name, found, List.of(), List.of(), usesTimes);
+            note.show(name, found, List.of(), Optional.empty(), usesTimes);
             dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
             return;
         }
         watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> {
             store.find(found);
             // the design changes only after this
-            Platform.runLater(() -> note.show(name, found, List.of(), List.of(), usesTimes));
+            Platform.runLater(() -> note.show(name, found, List.of(), Optional.empty(), usesTimes));
         });
     }
 }

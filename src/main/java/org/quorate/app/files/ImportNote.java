@@ -16,9 +16,9 @@ import org.quorate.text.Count;
 /// Says what is worth knowing after an import in one note, which interrupts nothing.
 record ImportNote(DesignSession session, Dialogs dialogs, FileCommands.Watcher watcher) {
 
-    /// @param missing   a line for each file that would complete the import
+    /// @param missing   a sentence about the files that would complete the import
     /// @param usesTimes the answer about recorded times; empty: the note offers them
-    void show(String name, Found found, List<FileProblem> remarks, List<String> missing, Optional<Boolean> usesTimes) {
+    void show(String name, Found found, List<FileProblem> remarks, Optional<String> missing, Optional<Boolean> usesTimes) {
         RecordedTimes times = new RecordedTimes(found.status());
         Optional<String> offer = times.offer(session.design());
         if (offer.isPresent() && usesTimes.orElse(false)) {
@@ -27,20 +27,20 @@ record ImportNote(DesignSession session, Dialogs dialogs, FileCommands.Watcher w
         List<String> lines = new ArrayList<>();
         Map<String, Runnable> answers = new LinkedHashMap<>();
         if (!remarks.isEmpty()) {
-            lines.add(heading(name, remarks));
+            lines.add("Imported with %s.".formatted(count(remarks)));
         }
-        lines.addAll(missing);
-        offer.filter(_ -> usesTimes.isEmpty()).ifPresent(text -> {
-            lines.add(text);
+        missing.ifPresent(lines::add);
+        offer.filter(_ -> usesTimes.isEmpty()).ifPresent(_ -> {
+            lines.add("Operation times are recorded.");
             answers.put("Use as typical times", () -> {
                 session.commit(times.edit());
-                show(name, found, remarks, List.of(), Optional.of(false));
+                show(name, found, remarks, Optional.empty(), Optional.of(false));
             });
         });
         if (!remarks.isEmpty()) {
             answers.put("Details…", () -> {
-                dialogs.tell(heading(name, remarks), FileProblems.list(remarks));
-                show(name, found, List.of(), List.of(), usesTimes.map(_ -> false));
+                dialogs.tell("%s was imported with %s.".formatted(name, count(remarks)), FileProblems.list(remarks));
+                show(name, found, List.of(), Optional.empty(), usesTimes.map(_ -> false));
             });
         }
         if (!answers.isEmpty()) {
@@ -51,9 +51,8 @@ record ImportNote(DesignSession session, Dialogs dialogs, FileCommands.Watcher w
         }
     }
 
-    private static String heading(String name, List<FileProblem> remarks) {
+    private static String count(List<FileProblem> remarks) {
         long warnings = remarks.stream().filter(remark -> remark.severity() != Severity.INFO).count();
-        return "%s was imported with %s.".formatted(name, warnings > 0 ? Count.of(warnings, "warning") : Count.of(remarks.size(),
-                "remark"));
+        return warnings > 0 ? Count.of(warnings, "warning") : Count.of(remarks.size(), "remark");
     }
 }

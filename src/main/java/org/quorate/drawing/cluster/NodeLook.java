@@ -138,8 +138,19 @@ final class NodeLook {
             return;
         }
         List<Shield.Level> levels = shield.levels();
+        double room = (at.width() - 30) / levels.size() - 12;
+        List<Shield.Level> unordered = levels.stream()
+                .filter(level -> level.way().level().isEmpty() && !level.way().uses(Fencing.WATCHDOG)).toList();
+        if (unordered.size() > 1 && unordered.stream().anyMatch(level -> Sketch.width(level.devices().getFirst(), Sketch.SMALL) > room)) {
+            String count = Count.of(unordered.size(), "device");
+            if (x + NodeSigns.width(count) + (levels.size() > unordered.size() ? 27 : 2) <= at.right()) {
+                NodeSigns.level(sketch, x, top, count, Collections.max(unordered.stream().map(Shield.Level::mark).toList()));
+                x += NodeSigns.width(count) + 3;
+                levels = levels.stream().filter(level -> !unordered.contains(level)).toList();
+            }
+        }
         for (int i = 0; i < levels.size(); i++) {
-            String label = label(levels.get(i), (at.width() - 30) / levels.size() - 12);
+            String label = label(levels.get(i), room);
             boolean last = i == levels.size() - 1;
             if (!last && x + NodeSigns.width(label) + 27 > at.right()) {
                 NodeSigns.level(sketch, x, top, "+" + (levels.size() - i),

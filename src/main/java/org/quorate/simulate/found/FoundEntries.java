@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.simulate.found.FoundEntry.Kind;
 import org.quorate.simulate.schedule.FailedOperation;
+import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
-/// Puts a [FoundState] into words. A resource appears only under its worst kind, and subjects with the same detail share an entry.
+/// Puts a [FoundState] into words. Subjects with the same detail share an entry. A current failure and a pending stop are always listed;
+/// otherwise a resource appears only under its worst kind.
 final class FoundEntries {
 
     private static final int NAMED = 3;
@@ -53,10 +55,13 @@ final class FoundEntries {
         }
         boolean hasFailure = entries.getFirst().kind().isFailure();
         List<String> sentences = new ArrayList<>();
+        List<String> unclean = entries.stream().filter(entry -> entry.kind() == Kind.UNFENCEABLE || entry.kind() == Kind.FENCING)
+                .flatMap(entry -> entry.subjects().stream()).toList();
         for (List<FoundEntry> alike : Groups.of(entries, FoundEntry::kind)) {
             Kind kind = alike.getFirst().kind();
-            if (sentences.size() < mostKinds && kind.isFailure() == hasFailure) {
-                List<String> names = alike.stream().flatMap(entry -> entry.subjects().stream()).distinct().toList();
+            List<String> names = alike.stream().flatMap(entry -> entry.subjects().stream()).distinct()
+                    .filter(name -> kind != Kind.CONNECTION_FAILED || !unclean.contains(name)).toList();
+            if (sentences.size() < mostKinds && kind.isFailure() == hasFailure && (kind == Kind.NO_QUORUM || !names.isEmpty())) {
                 sentences.add(kind.sentence(names, NAMED_IN_HEADLINE));
             }
         }
@@ -84,34 +89,100 @@ final class FoundEntries {
         Optional<String> obstacle = isShared ? Optional.of("no fence device targets the node") : fencing.obstacle();
         String outlook = obstacle.map(" Fencing fails because %s."::formatted)
                 .orElse(fencing.isCertain() ? "" : " The configuration does not show whether a fence device targets the node.");
-        return "Cause: %s.%s".formatted(fencing.target().why(), outlook);
+        return "Cause: %s.%s%s".formatted(fencing.target().why(), outlook, sequel(fencing));
+    }
+
+    private String sequel(PendingFencing fencing) {
+        if (found.survivors().staysDown(fencing)) {
+            return " The node stays down after the fencing.";
+        } else if (fencing.canSucceed() || fencing.stoppedPrerequisites().isEmpty()) {
+            return "";
+        }
+        List<String> waiting = fencing.stoppedPrerequisites().stream().filter(found.recovery().waiting()::contains).toList();
+        return waiting.isEmpty() ? "" : " This is a deadlock: the start of %s waits for this fencing.".formatted(listed(waiting));
     }
 
     private void addResources() {
-        for (List<BlockedResource> instances : Groups.of(found.blocked(), BlockedResource::resource)) {
-            List<String> nodes = instances.stream().map(BlockedResource::node).distinct().toList();
-            String detail = instances.getFirst().cause() == BlockedResource.Cause.FENCING
-                    ? "Last active on %s. Recovery waits for fencing.".formatted(listed(nodes))
-                    : "Recovery on %s needs a repair and a cleanup.".formatted(listed(nodes));
-            addResource(Kind.BLOCKED, detail, instances.getFirst().resource());
-        }
+        addBlocked();
         found.multiplyActive().forEach((name, nodes) -> addResource(Kind.MULTIPLY_ACTIVE, "Nodes: %s.".formatted(listed(nodes)), name));
-        addFailures(Kind.FAILED, found.failures().stream().filter(FailedOperation::isCurrent).toList());
-        Map<String, List<String>> waiting = new LinkedHashMap<>(found.onUncleanNodes());
-        waiting.keySet().removeAll(mentioned);
-        String unclean = listed(waiting.values().stream().flatMap(List::stream).distinct().toList());
-        waiting.keySet().forEach(name -> addResource(Kind.ON_UNCLEAN_NODE, "Last active on %s.".formatted(unclean), name));
+        addCurrentFailures();
+        addOnUncleanNodes();
+        if (subjects.keySet().stream().anyMatch(key -> key.kind().isFailure())) {
+            found.survivors().stopping().forEach(this::addStopping);
+        }
         found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
-        addFailures(Kind.FAILED_EARLIER, found.failures());
+        for (List<FailedOperation> ofResource : Groups.of(found.failures(), FailedOperation::resource)) {
+            addResource(Kind.FAILED_EARLIER, detail(ofResource), ofResource.getFirst().resource());
+        }
     }
 
-    private void addFailures(Kind kind, List<FailedOperation> failures) {
-        for (List<FailedOperation> ofResource : Groups.of(failures, FailedOperation::resource)) {
-            List<String> operations = ofResource.stream().map(FailedOperation::operation).distinct().toList();
-            List<String> nodes = ofResource.stream().map(FailedOperation::node).distinct().toList();
-            addResource(kind, "The %s failed on %s.".formatted(listed(operations), listed(nodes)), ofResource.getFirst().resource());
+    private void addBlocked() {
+        for (List<BlockedResource> instances : Groups.of(found.blocked(), BlockedResource::resource)) {
+            String name = instances.getFirst().resource();
+            List<String> nodes = instances.stream().map(BlockedResource::node).toList();
+            boolean awaitsFencing = instances.getFirst().cause() == BlockedResource.Cause.FENCING;
+            if (awaitsFencing && found.survivors().keepsWorking(name)) {
+                addInstances(Kind.BLOCKED, "Recovery waits for fencing. Other instances still run.", name, nodes);
+            } else {
+                addResource(Kind.BLOCKED, awaitsFencing ? "Last active on %s. Recovery waits for fencing.".formatted(hosts(nodes))
+                        : "Recovery on %s needs a repair and a cleanup.".formatted(hosts(nodes)), name);
+            }
         }
+    }
+
+    /// The entry of a resource that is blocked by its failure already tells of that failure.
+    private void addCurrentFailures() {
+        List<BlockedResource> blocked = found.blocked();
+        List<FailedOperation> failures = found.failures().stream().filter(FailedOperation::isCurrent)
+                .filter(each -> !blocked.contains(new BlockedResource(each.resource(), each.node(), BlockedResource.Cause.FAILURE)))
+                .toList();
+        for (List<FailedOperation> ofResource : Groups.of(failures, FailedOperation::resource)) {
+            String name = ofResource.getFirst().resource();
+            mentioned.add(name);
+            add(found.isConnection(name) ? Kind.CONNECTION_FAILED : Kind.FAILED, detail(ofResource), name);
+        }
+    }
+
+    private void addOnUncleanNodes() {
+        Map<String, List<String>> waiting = new LinkedHashMap<>(found.onUncleanNodes());
+        waiting.keySet().removeAll(mentioned);
+        List<String> unclean = waiting.entrySet().stream().filter(each -> !found.survivors().keepsWorking(each.getKey()))
+                .flatMap(each -> each.getValue().stream()).toList();
+        waiting.forEach((name, nodes) -> {
+            if (!found.survivors().keepsWorking(name)) {
+                addResource(Kind.ON_UNCLEAN_NODE, "Last active on %s.".formatted(hosts(unclean)), name);
+            } else if (found.survivors().lacksPromoted(name)) {
+                addInstances(Kind.ON_UNCLEAN_NODE, "No other instance is promoted.", name, nodes);
+            } else {
+                addInstances(Kind.LOST_INSTANCE, "Other instances still run.", name, nodes);
+            }
+        });
+    }
+
+    /// An instance that has failed by itself does not work any more, and has its entry.
+    private void addStopping(String name, List<String> nodes) {
+        List<String> failedOn = found.failures().stream().filter(each -> each.isCurrent() && each.resource().equals(name))
+                .map(FailedOperation::node).toList();
+        boolean lacksQuorum = found.survivors().stopForQuorum();
+        if (lacksQuorum || !failedOn.containsAll(nodes)) {
+            String cause = lacksQuorum ? " Cause: %s.".formatted(Reason.QUORUM.text()) : "";
+            add(Kind.STOPPING, "Still active on %s.%s".formatted(hosts(nodes), cause), name);
+        }
+    }
+
+    private String detail(List<FailedOperation> failures) {
+        List<String> operations = failures.stream().map(FailedOperation::operation).distinct().toList();
+        return "The %s failed on %s.".formatted(listed(operations), hosts(failures.stream().map(FailedOperation::node).toList()));
+    }
+
+    private void addInstances(Kind kind, String detail, String resource, List<String> nodes) {
+        mentioned.add(resource);
+        nodes.forEach(node -> add(kind, detail, resource + " on " + found.host(node)));
+    }
+
+    private String hosts(List<String> nodes) {
+        return listed(nodes.stream().map(found::host).distinct().toList());
     }
 
     private void addResource(Kind kind, String detail, String resource) {

@@ -6,7 +6,7 @@ import org.quorate.text.Names;
 
 /// One thing that is wrong in a cluster status, for all nodes or resources to which it applies.
 ///
-/// @param subjects the nodes or resources; none for quorum
+/// @param subjects the nodes, resources or instances (`db on node2`); none for quorum
 /// @param detail   the place and the cause, in sentences; can be empty
 public record FoundEntry(Kind kind, List<String> subjects, String detail) {
 
@@ -16,11 +16,17 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
     public enum Kind {
         NO_QUORUM("The cluster has no quorum", "The cluster has no quorum"),
         UNFENCEABLE("is unclean and cannot be fenced", "are unclean and cannot be fenced"),
+        /// A failure costs a resource its last working instance.
+        STOPPING("will stop, and no node takes over", "will stop, and no node takes over"),
         BLOCKED("is blocked", "are blocked"),
         MULTIPLY_ACTIVE("is active on several nodes", "are active on several nodes"),
         FENCING("is unclean and waits for fencing", "are unclean and wait for fencing"),
         FAILED("has failed", "have failed"),
+        /// The subjects are remote and guest nodes, whose connection resources have the same names.
+        CONNECTION_FAILED("has failed", "have failed"),
         ON_UNCLEAN_NODE("waits for recovery", "wait for recovery"),
+        /// A clone instance on an unclean node, while others provide the service.
+        LOST_INSTANCE("counts as active until fencing", "count as active until fencing"),
         OFFLINE("is offline", "are offline"),
         STOPPED("is stopped", "are stopped"),
         PENDING("is still joining", "are still joining"),
@@ -39,7 +45,7 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
 
         /// Whether the cluster has failed, or is recovering. The other kinds can be intended.
         public boolean isFailure() {
-            return compareTo(ON_UNCLEAN_NODE) <= 0;
+            return compareTo(LOST_INSTANCE) <= 0;
         }
 
         /// Whether the subjects are nodes.
@@ -48,7 +54,8 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
         }
 
         String sentence(List<String> subjects, int named) {
-            return "%s %s.".formatted(Names.listed(subjects, named), Count.form(subjects.size(), one, many)).strip();
+            String lead = this == CONNECTION_FAILED ? Count.form(subjects.size(), "The connection to ", "The connections to ") : "";
+            return lead + "%s %s.".formatted(Names.listed(subjects, named), Count.form(subjects.size(), one, many)).strip();
         }
     }
 

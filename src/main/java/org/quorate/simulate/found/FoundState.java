@@ -18,6 +18,7 @@ import org.quorate.simulate.Status;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.ReportedStatus;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
@@ -36,6 +37,7 @@ public final class FoundState {
     private final Assignment present;
     private final Placement placement;
     private final Map<String, NodeCondition> nodes = new LinkedHashMap<>();
+    private final Survivors survivors;
     private final List<FoundEntry> entries;
 
     private FoundState(Facts facts, StartState start, PendingRecovery recovery) {
@@ -50,6 +52,7 @@ public final class FoundState {
                 nodes.put(node, NodeCondition.of(status.state().node(node), fencing(node).isPresent()));
             }
         }
+        survivors = new Survivors(this, status, recovered.start().assignment());
         entries = FoundEntries.of(this);
     }
 
@@ -183,6 +186,20 @@ public final class FoundState {
     /// The same with every kind of failure, for a wide window.
     public String fullHeadline() {
         return hasFailure() ? FoundEntries.headline(entries, entries.size()) : headline();
+    }
+
+    Survivors survivors() {
+        return survivors;
+    }
+
+    /// Returns the host for the node inside a bundle's container, and any other node itself.
+    String host(String node) {
+        return status.problem().container(node).filter(_ -> status.isOfBundle(node)).map(present::place).flatMap(Placed::runsOn)
+                .orElse(node);
+    }
+
+    boolean isConnection(String resource) {
+        return status.problem().isConnection(resource);
     }
 
     String resource(String instance) {

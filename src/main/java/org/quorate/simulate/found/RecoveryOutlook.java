@@ -1,7 +1,9 @@
 package org.quorate.simulate.found;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.simulate.schedule.Assignment;
@@ -18,7 +20,10 @@ import org.quorate.text.Names;
 /// @param stopped the resources that are active now, and run nowhere afterwards
 /// @param blocked the resources that stay [blocked][BlockedResource]
 /// @param waiting the other resources whose start waits for a fencing that fails
-public record RecoveryOutlook(List<String> fenced, List<String> started, List<String> stopped, List<String> blocked, List<String> waiting) {
+/// @param lastStopped the blocked or waiting resources whose working instances all stop, with the hosts of these instances
+/// @param down    the guest nodes that do not start again after their fencing
+public record RecoveryOutlook(List<String> fenced, List<String> started, List<String> stopped, List<String> blocked, List<String> waiting,
+        Map<String, List<String>> lastStopped, List<String> down) {
 
     private static final int NAMED = 3;
 
@@ -36,7 +41,14 @@ public record RecoveryOutlook(List<String> fenced, List<String> started, List<St
         List<String> stopped = active.stream().filter(name -> !running.contains(name) && !held.contains(name) && !waiting.contains(name)
                 && !blocked.contains(name)).toList();
         List<String> fenced = found.fencing().stream().filter(PendingFencing::canSucceed).map(PendingFencing::node).toList();
-        return new RecoveryOutlook(fenced, started, stopped, blocked, waiting);
+        Map<String, List<String>> lastStopped = new LinkedHashMap<>();
+        found.survivors().stopping().forEach((name, nodes) -> {
+            if (!stopped.contains(name)) {
+                lastStopped.put(name, nodes.stream().map(found::host).toList());
+            }
+        });
+        List<String> down = found.fencing().stream().filter(found.survivors()::staysDown).map(PendingFencing::node).toList();
+        return new RecoveryOutlook(fenced, started, stopped, blocked, waiting, lastStopped, down);
     }
 
     private static List<String> resources(FoundState found, Assignment assignment, Predicate<Placed> which) {
@@ -49,12 +61,19 @@ public record RecoveryOutlook(List<String> fenced, List<String> started, List<St
         List<String> actions = new ArrayList<>();
         add(actions, "fences %s", fenced);
         add(actions, "stops %s", stopped);
+        if (!lastStopped.isEmpty()) {
+            List<String> hosts = lastStopped.values().stream().flatMap(List::stream).distinct().toList();
+            actions.add("stops %s on %s, which leaves no working instance".formatted(Names.listed(List.copyOf(lastStopped.keySet()), NAMED),
+                    Names.listed(hosts, NAMED)));
+        }
         add(actions, "starts %s", started);
         List<String> sentences = new ArrayList<>();
         if (!actions.isEmpty()) {
             sentences.add("Pacemaker %s.".formatted(String.join("; ", actions)));
         }
-        add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked.", blocked);
+        add(sentences, "%s " + Count.form(down.size(), "stays", "stay") + " down.", down);
+        String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
+        add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
         add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + " for a fencing that fails.", waiting);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }

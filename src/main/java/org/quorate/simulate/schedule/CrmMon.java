@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
@@ -62,15 +63,26 @@ public final class CrmMon {
     public record Doing(String node, boolean promoted, boolean starting) {
     }
 
+    /// What a cluster status says of an instance beyond its role.
+    ///
+    /// @param nodes all on which it is active
+    public record Reported(boolean failed, boolean blocked, List<String> nodes) {}
+
     /// How a cluster stands at a moment.
     ///
     /// @param nodes     by name; those that are not there are offline
     /// @param resources by instance; those that are not there are stopped
-    public record Present(boolean quorate, Map<String, Standing> nodes, Map<String, Doing> resources) {
+    /// @param reported  by instance; empty for a predicted state
+    public record Present(boolean quorate, Map<String, Standing> nodes, Map<String, Doing> resources, Map<String, Reported> reported) {
+
+        public Present(boolean quorate, Map<String, Standing> nodes, Map<String, Doing> resources) {
+            this(quorate, nodes, resources, Map.of());
+        }
 
         public Present {
             nodes = Map.copyOf(nodes);
             resources = Map.copyOf(resources);
+            reported = Map.copyOf(reported);
         }
     }
 
@@ -99,6 +111,22 @@ public final class CrmMon {
             }
         }
         return new Present(state.hasQuorum(), nodes, resources);
+    }
+
+    /// The same for a cluster as it was found, with its failures.
+    public static Present present(ReportedStatus status) {
+        SchedulingProblem problem = status.problem();
+        Map<String, Reported> reported = new LinkedHashMap<>();
+        for (Item item : problem.items) {
+            Activity activity = status.state().activity(item);
+            List<String> nodes = activity.nodes().stream().map(index -> problem.nodes.get(index).name()).toList();
+            boolean failed = activity.marks().contains(Activity.Mark.FAILED) || status.failures().stream()
+                    .filter(each -> each.isCurrent() && (each.operation().equals("stop") || status.state().node(each.node()).online()))
+                    .anyMatch(each -> each.resource().equals(item.base) && nodes.contains(each.node()));
+            reported.put(item.id, new Reported(failed, activity.marks().contains(Activity.Mark.BLOCKED), nodes));
+        }
+        Present present = present(status.state());
+        return new Present(present.quorate(), present.nodes(), present.resources(), reported);
     }
 
     private void add(int depth, String text, List<String> about) {
@@ -198,8 +226,9 @@ public final class CrmMon {
     }
 
     private String state(Item item, Optional<Doing> doing) {
-        return doing.map(each -> isFailed(item, each) ? each.promoted() ? "FAILED Promoted" : "FAILED" : each.starting() ? "Starting"
-                : each.promoted() ? "Promoted" : item.top().promotable ? "Unpromoted" : "Started").orElse("Stopped");
+        return doing.map(each -> isFailed(item) ? each.promoted() ? "FAILED Promoted" : "FAILED" : each.starting() ? "Starting"
+                : each.promoted() ? "Promoted" : item.top().promotable ? "Unpromoted" : "Started")
+                .orElse(isFailed(item) ? "FAILED" : "Stopped");
     }
 
     private String primitive(Item item, String name, Optional<Doing> doing) {
@@ -209,17 +238,30 @@ public final class CrmMon {
         if (isDisabled(item)) {
             flags.add("disabled");
         }
-        if (where.filter(Standing.MAINTENANCE::equals).isPresent()) {
+        if (reported(item).filter(Reported::blocked).isPresent()) {
+            flags.add("blocked");
+        } else if (where.filter(Standing.MAINTENANCE::equals).isPresent()) {
             flags.add("maintenance");
         } else {
             unmanaged(item).ifPresent(flags::add);
         }
-        return "%s\t(%s):\t %s%s%s".formatted(name, agent(item), state(item, doing), doing.map(each -> " " + each.node()).orElse(""),
-                flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")");
+        List<String> several = reported(item).map(Reported::nodes).filter(nodes -> nodes.size() > 1).orElse(List.of());
+        return "%s\t(%s):\t %s%s%s%s".formatted(name, agent(item), state(item, doing),
+                doing.filter(_ -> several.isEmpty()).map(each -> " " + each.node()).orElse(""),
+                flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")",
+                several.isEmpty() ? "" : " [ " + String.join(" ", several) + " ]");
+    }
+
+    private boolean isFailed(Item item) {
+        return reported(item).map(Reported::failed).orElseGet(() -> doing(item).filter(doing -> hasLostGuest(item, doing)).isPresent());
+    }
+
+    private Optional<Reported> reported(Item item) {
+        return Optional.ofNullable(now.reported().get(item.id));
     }
 
     /// A guest node whose host is lost has failed with all that is in it, its VM first.
-    private boolean isFailed(Item item, Doing doing) {
+    private boolean hasLostGuest(Item item, Doing doing) {
         Standing where = now.nodes().getOrDefault(doing.node(), Standing.OFFLINE);
         boolean inside = problem.node(doing.node()).filter(node -> node.kind() == Node.Kind.GUEST).isPresent();
         return inside ? !where.isOnline() : where == Standing.UNCLEAN && item.guestConnection() != null;
@@ -261,6 +303,11 @@ public final class CrmMon {
             boolean whole = parts.stream().allMatch(part -> part.filter(doing -> !doing.starting()).isPresent())
                     && parts.stream().flatMap(Optional::stream).map(Doing::node).distinct().count() == 1;
             boolean clean = parts.stream().flatMap(Optional::stream).noneMatch(doing -> now.nodes().get(doing.node()) == Standing.UNCLEAN);
+            clean &= members(copy).noneMatch(this::isFailed);
+            boolean isInLostGuest = parts.stream().flatMap(Optional::stream).anyMatch(this::isOnOfflineNode);
+            if (!clone.unique && isInLostGuest) {
+                continue;
+            }
             if (clone.unique || !(whole && clean) && parts.stream().anyMatch(Optional::isPresent)) {
                 resource(copy, depth + 1);
             } else if (whole) {
@@ -277,6 +324,10 @@ public final class CrmMon {
             listed(depth + 1, isDisabled(clone) ? "Stopped (disabled)" : "Stopped",
                     sorted(problem.nodes.stream().map(SchedulerNode::name).filter(name -> !busy.contains(name)).toList()), about);
         }
+    }
+
+    private boolean isOnOfflineNode(Doing doing) {
+        return now.nodes().getOrDefault(doing.node(), Standing.OFFLINE) == Standing.OFFLINE;
     }
 
     private static Stream<Item> members(Item item) {

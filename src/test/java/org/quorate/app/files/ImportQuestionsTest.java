@@ -47,8 +47,8 @@ class ImportQuestionsTest {
         awaitCluster(window);
 
         assertThat(window.dialogs().asked()).isEmpty();
-        assertThat(String.join(" ", window.labels("#import-note .label"))).contains("cib.xml was imported with",
-                "recorded operation times");
+        assertThat(String.join(" ", window.labels("#import-note .label"))).contains("Imported with",
+                "Without corosync.conf, defaults are assumed.", "Operation times are recorded.");
     }
 
     @Test
@@ -62,7 +62,7 @@ class ImportQuestionsTest {
         assertThat(window.dialogs().asked()).hasSize(1);
         assertThat(window.design().topology().cluster().name()).isEqualTo("beside");
         assertThat(window.design().topology().named(Primitive.class, "db").orElseThrow().times().start()).contains(13);
-        assertThat(String.join(" ", window.labels("#import-note .label"))).doesNotContain("recorded operation times");
+        assertThat(String.join(" ", window.labels("#import-note .label"))).doesNotContain("Operation times");
     }
 
     @Test

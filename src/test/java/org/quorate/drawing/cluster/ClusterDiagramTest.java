@@ -15,6 +15,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.state.Shield;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -60,6 +61,16 @@ class ClusterDiagramTest {
         assertThat(unfolded(diagram)).hasSize(remotes).doesNotHaveDuplicates();
         assertThat(boxes).allMatch(box -> diagram.bounds().contains(box) && boxes.stream().filter(box::overlaps).count() == 1);
         assertThat(new ClusterDrawing(diagram, Set.of()).withLegend("").groups()).extracting(Group::id).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void devicesWithoutLevelsAreCountedIfTheirNamesDoNotFit() {
+        ClusterDiagram diagram = diagram(Designs.cluster().nodes(2).fenceEach()
+                .fenceAt("a-power-switch-with-a-long-name", "fence_apc_snmp", "node1", "node2"));
+
+        assertThat(new ClusterDrawing(diagram, Set.of()).withLegend("").groups().stream().flatMap(group -> group.shapes().stream())
+                .filter(Shape.Text.class::isInstance).map(shape -> ((Shape.Text) shape).text())).contains("2 devices")
+                .doesNotContain("device");
     }
 
     @Test

@@ -56,6 +56,7 @@ public final class FencingPanel implements Panel {
     private final StackPane content = new StackPane();
     private final Supplier<String> resultTitle;
     private int tries;
+    private long levels;
     private boolean hasResults;
 
     /// @param go selects an element and brings it into view
@@ -109,7 +110,8 @@ public final class FencingPanel implements Panel {
         fencing.nodes().forEach(node -> results.put(node.row().node(), node));
         List<FencingMatrix.ByDevice> rows = matrix.byDevice().toList();
         List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
-        tries = rows.stream().mapToInt(row -> row.ways().size()).max().orElse(0);
+        tries = rows.stream().mapToInt(row -> hasLevels(row) ? row.ways().size() : Math.min(1, row.ways().size())).max().orElse(0);
+        levels = rows.stream().mapToLong(row -> row.ways().stream().filter(way -> way.level().isPresent()).count()).max().orElse(0);
         hasResults = results.isEmpty() || results.values().stream().anyMatch(node -> node.assurance() != Assurance.UNKNOWN);
         addColumns();
         rows.forEach(row -> add(row, Optional.ofNullable(results.get(row.node()))));
@@ -130,9 +132,31 @@ public final class FencingPanel implements Panel {
             column.setHgrow(Priority.ALWAYS);
             table.getColumnConstraints().add(column);
             if (i < tries || hasResults) {
-                table.add(Labels.of(i < tries ? "Level " + (i + 1) : resultTitle.get(), "column-title"), i + 1, 0);
+                table.add(Labels.of(i < tries ? title(i) : resultTitle.get(), "column-title"), i + 1, 0);
             }
         }
+    }
+
+    private String title(int column) {
+        return column < levels ? "Level " + (column + 1) : levels == 0 ? "Fence devices" : "Fallback";
+    }
+
+    private static boolean hasLevels(FencingMatrix.ByDevice row) {
+        return row.ways().stream().anyMatch(way -> way.level().isPresent());
+    }
+
+    /// Devices without levels share one place across the columns, because nothing orders them.
+    private Region withoutLevels(FencingMatrix.ByDevice row) {
+        VBox devices = new VBox();
+        if (levels > 0 || row.ways().size() > 1) {
+            devices.getChildren().add(Labels.of(row.unordered().isEmpty() ? "No levels" : "No levels: tried in any order", "muted"));
+        }
+        for (FencingMatrix.Way way : row.ways()) {
+            Region cell = cell(row.node(), way, 0);
+            VBox.setVgrow(cell, Priority.ALWAYS);
+            devices.getChildren().add(cell);
+        }
+        return devices;
     }
 
     /// States each missing fact once. The first line replaces a column of unknown results.
@@ -168,8 +192,12 @@ public final class FencingPanel implements Panel {
     private void add(FencingMatrix.ByDevice row, Optional<NodeFenceability> result) {
         int at = row();
         table.add(target(row.node()), 0, at);
-        for (int i = 0; i < row.ways().size(); i++) {
-            table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
+        if (hasLevels(row)) {
+            for (int i = 0; i < row.ways().size(); i++) {
+                table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
+            }
+        } else if (!row.ways().isEmpty()) {
+            table.add(withoutLevels(row), 1, at, tries, 1);
         }
         if (!hasResults) {
             return;

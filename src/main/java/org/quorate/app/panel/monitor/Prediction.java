@@ -7,6 +7,7 @@ import org.quorate.app.document.Meaning;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmMon;
+import org.quorate.simulate.schedule.ReportedStatus;
 
 /// What is to be printed, and for when.
 ///
@@ -23,7 +24,11 @@ public record Prediction(Object about, String moment, Supplier<List<CrmMon.Line>
                 : start.isImported() ? "for the cluster as found, with your changes applied"
                 : "when this design is running with no failures";
         return new Prediction(meaning, moment, () -> {
-            ClusterState state = start.showsFound() ? start.recovery().orElseThrow().status().state() : start.startup().state();
+            if (start.showsFound()) {
+                ReportedStatus status = start.recovery().orElseThrow().status();
+                return CrmMon.of(status.problem(), CrmMon.present(status));
+            }
+            ClusterState state = start.startup().state();
             return CrmMon.of(state.problem(), CrmMon.present(state));
         });
     }

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.fencing;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.simulate.schedule.FenceTarget;
 
@@ -8,7 +9,9 @@ import org.quorate.simulate.schedule.FenceTarget;
 /// @param obstacle  why it cannot succeed, in words after "because"; empty if it can
 /// @param isCertain false if only a fence device with unknown targets can fence the node
 /// @param lacksDevice whether the obstacle is that no fence device targets the node
-public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain, boolean lacksDevice) {
+/// @param stoppedPrerequisites the stopped resources that its fence devices depend on
+public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain, boolean lacksDevice,
+        List<String> stoppedPrerequisites) {
 
     public String node() {
         return target.node();

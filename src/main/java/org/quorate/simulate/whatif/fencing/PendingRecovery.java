@@ -90,7 +90,28 @@ public final class PendingRecovery {
         boolean isCertain = duty == null || !duty.isPossible() || facts.fenceAvailability().canCertainlyFence(duty.target(), healthy);
         boolean lacksDevice = duty != null && target.isPlanned() && duty.outlook().failed().stream()
                 .anyMatch(each -> each.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.NOT_COVERED);
-        return new PendingFencing(target, obstacle(target, duties), isCertain, lacksDevice);
+        List<String> prerequisites = duty == null ? List.of() : stoppedPrerequisites(duty);
+        return new PendingFencing(target, obstacle(target, duties), isCertain, lacksDevice, prerequisites);
+    }
+
+    private static List<String> stoppedPrerequisites(Duty duty) {
+        Set<String> stopped = new LinkedHashSet<>();
+        for (FenceAvailability.Attempt attempt : duty.outlook().failed()) {
+            if (attempt.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.RESOURCE_STOPPED) {
+                stopped.add(now.names().get(1));
+            }
+        }
+        return List.copyOf(stopped);
+    }
+
+    /// Says why each level or device fails; empty if one of them works.
+    private static Optional<String> deviceObstacles(Duty duty) {
+        return duty.outlook().possible() ? Optional.empty()
+                : Optional.of(duty.outlook().failed().stream().map(PendingRecovery::clause).collect(Collectors.joining("; ")));
+    }
+
+    private static String clause(FenceAvailability.Attempt attempt) {
+        return attempt.reason().text() + attempt.level().map(level -> " (level %s)".formatted(level.index())).orElse("");
     }
 
     private Optional<String> obstacle(FenceTarget target, Map<String, Duty> duties) {
@@ -101,12 +122,13 @@ public final class PendingRecovery {
                     .map(host -> "its host %s cannot be fenced".formatted(host.node()));
         }
         Duty duty = duties.get(target.node());
+        Optional<String> ofDevices = Optional.ofNullable(duty).flatMap(PendingRecovery::deviceObstacles);
         if (!facts.fencing().isEnabled()) {
             return Optional.of(FenceFailure.of(FenceFailure.Kind.FENCING_DISABLED).text());
         } else if (!target.isPlanned() && !status.state().hasQuorum()) {
-            return Optional.of(Reason.QUORUM.text());
-        } else if (duty != null && !duty.outlook().possible()) {
-            return Optional.of(duty.outlook().failed().stream().map(FenceAvailability.Attempt::text).collect(Collectors.joining("; ")));
+            return Optional.of(Reason.QUORUM.text() + ofDevices.map(", and also because %s"::formatted).orElse(""));
+        } else if (ofDevices.isPresent()) {
+            return ofDevices;
         } else if (!target.isPlanned()) {
             return Optional.of("no fence device is configured");
         }

@@ -69,9 +69,19 @@ class FencingPanelTest {
         window.open(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp").design());
         window.openPanel("fencing");
         window.settle();
-        assertThat(window.labels(".matrix .column-title")).containsExactly("Target", "Level 1");
+        assertThat(window.labels(".matrix .column-title")).containsExactly("Target", "Fence devices");
         assertThat(window.lookup(".matrix .warning-icon").queryAll()).isEmpty();
         assertThat(window.labels(".matrix-legend")).filteredOn(line -> line.startsWith("Fencing is unknown for 3 nodes.")).hasSize(1);
+    }
+
+    @Test
+    void devicesWithoutLevelsTakeNoLevelColumns(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).fenceEach().fenceAt("pdu", "fence_apc_snmp", "node1", "node2").level("node1", 1, "pdu")
+                .design());
+        window.openPanel("fencing");
+        window.settle();
+        assertThat(window.labels(".matrix .column-title")).containsExactly("Target", "Level 1", "Result");
+        assertThat(window.labels(".matrix .label")).containsOnlyOnce("No levels: tried in any order").contains("fence-node2");
     }
 
     @Test

@@ -58,7 +58,8 @@ final class FoundRows {
     }
 
     private static Verdict verdict(FoundEntry entry) {
-        boolean isUnderWay = entry.kind() == FoundEntry.Kind.FENCING || entry.kind() == FoundEntry.Kind.ON_UNCLEAN_NODE;
+        boolean isUnderWay = entry.kind() == FoundEntry.Kind.FENCING || entry.kind() == FoundEntry.Kind.ON_UNCLEAN_NODE
+                || entry.kind() == FoundEntry.Kind.LOST_INSTANCE;
         Sign sign = isUnderWay ? Sign.WAITING : entry.kind().isFailure() ? Sign.ERROR : Sign.INFO;
         return new Verdict(sign, entry.summary(), entry.detail().isEmpty() ? List.of() : List.of(entry.detail()));
     }

@@ -1,0 +1,109 @@
+package org.quorate.simulate.found;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Node;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.ReportedStatus;
+import org.quorate.simulate.whatif.fencing.PendingFencing;
+
+/// What still works outside the unclean nodes, and what the pending recovery leaves of it. Instances are compared by resource and node,
+/// because their numbers do not identify them.
+final class Survivors {
+
+    private final FoundState found;
+    private final ReportedStatus status;
+    private final Assignment after;
+    private final Map<String, Set<String>> working = new LinkedHashMap<>();
+    private final Set<String> promoted = new HashSet<>();
+    private final Set<String> promotedOnUnclean = new HashSet<>();
+    private final Set<String> remaining = new HashSet<>();
+    private final Set<String> intended = new HashSet<>();
+    /// Predictions stop a running resource whose agent would refuse a start, and its dependents. Pacemaker does not plan these stops.
+    private boolean hasRefusedInstance;
+
+    /// @param after the placement once the recovery is stable
+    Survivors(FoundState found, ReportedStatus status, Assignment after) {
+        this.found = found;
+        this.status = status;
+        this.after = after;
+        Set<String> lostGuests = new HashSet<>();
+        found.fencing().forEach(fencing -> status.problem().container(fencing.node()).ifPresent(lostGuests::add));
+        status.present().nodes().forEach((instance, node) -> {
+            if (found.isWorkload(instance) && !lostGuests.contains(instance)) {
+                addPresent(instance, node);
+            }
+        });
+        after.places().forEach((instance, placed) -> {
+            if (found.isWorkload(instance)) {
+                addLater(instance, placed);
+            }
+        });
+    }
+
+    private void addPresent(String instance, String node) {
+        String resource = found.resource(instance);
+        if (isClean(node)) {
+            working.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(node);
+        }
+        if (found.placement().promoted().contains(instance)) {
+            (isClean(node) ? promoted : promotedOnUnclean).add(resource);
+        }
+    }
+
+    private void addLater(String instance, Placed placed) {
+        boolean cannotStop = placed.stuck() || placed.reason().equals(Optional.of(Reason.HELD)) || status.state().isBlocked(instance);
+        if (placed.runs() || (cannotStop && placed.before().stream().anyMatch(this::isClean))) {
+            remaining.add(found.resource(instance));
+        }
+        hasRefusedInstance |= placed.reason().equals(Optional.of(Reason.REFUSED)) && working.containsKey(found.resource(instance));
+        if (placed.reason().equals(Optional.of(Reason.TARGET_ROLE))) {
+            intended.add(found.resource(instance));
+        }
+    }
+
+    private boolean isClean(String node) {
+        return found.fencing(node).isEmpty();
+    }
+
+    /// Whether a resource has an instance outside the unclean nodes, now and after the recovery.
+    boolean keepsWorking(String resource) {
+        return working.containsKey(resource) && remaining.contains(resource);
+    }
+
+    /// Whether all promoted instances of a resource are on unclean nodes.
+    boolean lacksPromoted(String resource) {
+        return promotedOnUnclean.contains(resource) && !promoted.contains(resource);
+    }
+
+    /// Returns the enabled resources whose last working instances stop, with the nodes of these instances.
+    Map<String, List<String>> stopping() {
+        Map<String, List<String>> stopping = new LinkedHashMap<>();
+        if (hasRefusedInstance && !stopForQuorum()) {
+            return stopping;
+        }
+        working.forEach((resource, nodes) -> {
+            if (!remaining.contains(resource) && !intended.contains(resource)) {
+                stopping.put(resource, List.copyOf(nodes));
+            }
+        });
+        return stopping;
+    }
+
+    boolean stopForQuorum() {
+        return !found.hasQuorum() && after.places().values().stream().anyMatch(each -> each.reason().equals(Optional.of(Reason.QUORUM)));
+    }
+
+    /// Whether a guest node is fenced, and Pacemaker does not start its VM again.
+    boolean staysDown(PendingFencing fencing) {
+        boolean isVm = fencing.target().kind() == Node.Kind.GUEST && !status.isOfBundle(fencing.node());
+        return isVm && fencing.canSucceed() && !after.nodes().containsKey(fencing.node());
+    }
+}
