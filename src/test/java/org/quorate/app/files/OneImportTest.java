@@ -48,7 +48,7 @@ class OneImportTest {
         assertThat(window.design().topology()).isEqualTo(ofFile.design().topology());
         assertThat(window.design().topology().cluster().name()).isEqualTo("files");
         assertThat(window.dialogs().asked()).isEmpty();
-        assertThat(String.join(" ", window.labels("#import-note .label"))).contains("two_node");
+        assertThat(String.join(" ", window.labels("#import-note .label"))).contains("Without corosync.conf, defaults are assumed.");
     }
 
     @Test
