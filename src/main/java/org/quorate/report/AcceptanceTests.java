@@ -303,9 +303,14 @@ public final class AcceptanceTests {
 
     private Optional<Trial> firstWayFails() {
         return review.facts().nodes().clusterNodes().stream()
-                .flatMap(node -> firstWay(node).stream().map(device -> trial("The first fencing level of a node fails",
+                .flatMap(node -> firstWay(node).stream().map(device -> trial(
+                        hasUnorderedDevices(node) ? "One fence device of a node fails" : "The first fencing level of a node fails",
                         new Event.Fail(Part.of(device)), new Event.Fail(Part.of(node.machine().orElse(node.element()))))))
                 .findFirst();
+    }
+
+    private boolean hasUnorderedDevices(Node node) {
+        return review.facts().fencingMatrix().byDevice().anyMatch(row -> row.node().equals(node) && EvidenceSections.isUnordered(row));
     }
 
     private Stream<Primitive> running(Map<String, String> placement, Predicate<Primitive> kind) {

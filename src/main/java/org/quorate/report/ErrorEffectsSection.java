@@ -21,7 +21,7 @@ import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
-/// Report section showing how unfixed errors affect startup, a split and the worst single failure.
+/// Report section on startup, a split and the worst single failure of a design with errors. The errors need not be the cause.
 final class ErrorEffectsSection {
 
     private final Review review;
@@ -60,7 +60,7 @@ final class ErrorEffectsSection {
             words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList()).stream().findFirst()
                     .ifPresent(worst -> table.row(event(words.named(worst)), words.wholeImpact(worst)));
         }
-        return table.isEmpty() ? List.of() : List.of(Html.of("h2", "Impact of unfixed errors"), table.html("survive"));
+        return table.isEmpty() ? List.of() : List.of(Html.of("h2", "Outages in the current design"), table.html("survive"));
     }
 
     /// Only errors in quorum and fencing change the result of a split.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
@@ -128,11 +129,11 @@ final class EvidenceSections {
 
     Html fencing() {
         List<FencingMatrix.ByDevice> rows = NodeFencing.of(review.facts()).byDevice().toList();
-        int ways = Math.clamp(rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
+        int ways = Math.clamp(rows.stream().filter(row -> !isUnordered(row)).mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
         Table table = new Table().column("Node", 100 - WIDTHS.get(ways - 1).stream().mapToInt(width -> width).sum());
         List<String> heads = List.of("Tried first", "Tried second", "Tried third", "Tried fourth");
         for (int i = 0; i < ways; i++) {
-            table.column(heads.get(i), WIDTHS.get(ways - 1).get(i));
+            table.column(ways == 1 ? "Fence devices" : heads.get(i), WIDTHS.get(ways - 1).get(i));
         }
         List<List<FencingMatrix.ByDevice>> byDevices = List.copyOf(rows.stream().collect(Collectors.groupingBy(
                 row -> rows.size() > FEW_NODES ? answers(row) : List.of(row.node()), LinkedHashMap::new, Collectors.toList())).values());
@@ -153,7 +154,7 @@ final class EvidenceSections {
                 Html.of("p",
                         "Cluster nodes and remote nodes: %s. Pacemaker fences a failed node before it recovers that node's resources."
                                 .formatted(all.text()),
-                        ways > 1 ? " It tries the fencing levels or devices from left to right." : "",
+                        ways > 1 ? " It tries the columns from left to right." : "",
                         rows.stream().flatMap(row -> row.ways().stream()).anyMatch(way -> way.cells().size() > 1)
                                 ? " Devices joined by + must all succeed." : ""),
                 table.html("matrix")));
@@ -167,6 +168,11 @@ final class EvidenceSections {
                     .styled("small"));
         }
         return Html.of("section", section);
+    }
+
+    /// Whether the node has several devices, and no fencing levels that order them.
+    static boolean isUnordered(FencingMatrix.ByDevice row) {
+        return row.ways().stream().filter(way -> way.level().isEmpty() && !way.uses(Fencing.WATCHDOG)).count() > 1;
     }
 
     private static String ofGuest(FencingMatrix.WithHost row) {
@@ -209,13 +215,13 @@ final class EvidenceSections {
         if (row.ways().isEmpty()) {
             return List.of(row.node().kind(), causes(row.verdict()));
         }
-        return List.of(row.node().kind(), limits(row.verdict()), row.ways().stream().map(way -> List.of(limits(way.verdict()),
+        return List.of(row.node().kind(), isUnordered(row), limits(row.verdict()), row.ways().stream().map(way -> List.of(limits(way.verdict()),
                 way.cells().stream().map(cell -> cell.device().replace(row.node().name(), " ")).toList())).toList());
     }
 
     /// The same for nodes that use different devices of the same kinds, such as the PDUs of their racks.
     private List<?> methods(FencingMatrix.ByDevice row) {
-        return List.of(row.node().kind(), causes(row.verdict()), row.ways().stream().map(way -> List.of(causes(way.verdict()),
+        return List.of(row.node().kind(), isUnordered(row), causes(row.verdict()), row.ways().stream().map(way -> List.of(causes(way.verdict()),
                 way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList()))
                 .toList());
     }
@@ -243,17 +249,26 @@ final class EvidenceSections {
             cells.add(Html.of("td", Sign.of(node.assurance()).html(), node.brief()).with("colspan", Integer.toString(ways)));
             return cells.toArray();
         }
+        if (isUnordered(row)) {
+            cells.add(Html.of("td", Html.of("div", "No fencing levels. Pacemaker can try these devices in any order:"),
+                    IntStream.range(0, row.ways().size()).mapToObj(i -> Html.of("div", way(alike, i))).toList())
+                    .with("colspan", Integer.toString(ways)));
+            return cells.toArray();
+        }
         for (int i = 0; i < ways; i++) {
             if (i >= row.ways().size()) {
                 cells.add(Html.of("td", "–").styled("none"));
                 continue;
             }
-            FencingMatrix.Way way = row.ways().get(i);
-            String limits = limits(way.verdict());
-            cells.add(Html.of("td", Sign.of(Assurance.of(way.verdict())).html(), devices(alike, i),
-                    limits.isEmpty() ? "" : Html.of("small", limits)));
+            cells.add(Html.of("td", way(alike, i)));
         }
         return cells.toArray();
+    }
+
+    private static List<Object> way(List<FencingMatrix.ByDevice> alike, int index) {
+        Verdict verdict = alike.getFirst().ways().get(index).verdict();
+        String limits = limits(verdict);
+        return List.of(Sign.of(Assurance.of(verdict)).html(), devices(alike, index), limits.isEmpty() ? "" : Html.of("small", limits));
     }
 
     private static Html name(String name, String kind) {

@@ -60,7 +60,8 @@ record FailureResult(GoalFailure failure, List<GoalTrial> trials, List<String> o
 
     private static Object likeness(GoalTrial trial) {
         ServiceEffect effect = trial.effect();
-        return effect.isDown() ? effect.state() : effect.downtime().<Object>map(Downtime::isPartial).orElse(effect.instances());
+        return effect.isDown() ? effect.state() : effect.downtime().<Object>map(Downtime::isPartial)
+                .orElse(List.of(effect.instances(), effect.uninterrupted()));
     }
 
     private static String clause(List<GoalTrial> alike) {
@@ -69,10 +70,16 @@ record FailureResult(GoalFailure failure, List<GoalTrial> trials, List<String> o
                 + (conditions.size() == 1 ? conditions.getFirst() : ", each in its worst placement");
     }
 
+    /// Starts with the number that the goal matrix shows.
+    private static String instances(ServiceEffect effect) {
+        return Count.of(effect.uninterrupted(), "instance")
+                + (effect.uninterrupted() == effect.instances() ? "" : " (%d after the recovery)".formatted(effect.instances()));
+    }
+
     private static String effect(List<GoalTrial> alike) {
         ServiceEffect worst = alike.getFirst().effect();
         if (worst.downtime().isEmpty()) {
-            return worst.state().text(alike.size()) + (worst.isDown() ? "" : " with " + Count.of(worst.instances(), "instance"));
+            return worst.state().text(alike.size()) + (worst.isDown() ? "" : " with " + instances(worst));
         }
         Downtime longest = worst.downtime().get();
         long shortest = alike.getLast().effect().downtime().orElseThrow().seconds();

@@ -120,9 +120,10 @@ final class FindingSections {
                         .anyMatch(pair -> pair.value() instanceof Value.Secret))
                 .map(Primitive::name).toList();
         return owners.isEmpty() || !review.isOfCluster() ? Optional.empty()
-                : Optional.of(List.of(("The CIB contains the passwords of %s. Anyone with an unmasked copy of the CIB can read them. "
-                        + "The design and this report do not contain the passwords. ").formatted(Ranges.of(owners)),
-                        Html.of("small", "Fix: If such a copy was shared, change the passwords. Keep the new passwords out of the CIB "
+                : Optional.of(List.of(("Passwords are set as parameters of %s. Anyone with a copy of the CIB can read them, "
+                        + "unless that copy masks them as ****. The design and this report do not contain the passwords. ")
+                        .formatted(Ranges.of(owners)),
+                        Html.of("small", "Fix: If an unmasked copy was shared, change the passwords. Keep the new ones out of the CIB "
                                 + "with a fence agent's password_script or with cibsecret.")));
     }
 }

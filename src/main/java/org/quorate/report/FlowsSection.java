@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.Traffic;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.FlowSheet;
@@ -50,12 +52,18 @@ final class FlowsSection {
         Map<Pair, Set<String>> ports = new LinkedHashMap<>();
         for (FlowSheet.Row row : new FlowSheet(facts).rows()) {
             Pair pair = new Pair(row.purpose(), row.source(), row.destination(), row.network());
-            ports.computeIfAbsent(pair, _ -> new LinkedHashSet<>()).add(row.port());
+            ports.computeIfAbsent(pair, _ -> new LinkedHashSet<>()).add(port(row.port()));
         }
         Map<Kind, List<Pair>> folded = new LinkedHashMap<>();
         ports.forEach(
                 (pair, used) -> folded.computeIfAbsent(new Kind(pair.purpose(), used, pair.network()), _ -> new ArrayList<>()).add(pair));
         return folded;
+    }
+
+    /// `unknown/tcp` becomes `an unknown TCP port`.
+    static String port(String port) {
+        String unknown = Traffic.UNKNOWN + "/";
+        return port.startsWith(unknown) ? "an unknown %s port".formatted(port.substring(unknown.length()).toUpperCase(Locale.ROOT)) : port;
     }
 
     private static String destinations(List<Pair> pairs, Facts facts) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
@@ -46,15 +47,35 @@ final class FoundSection {
         List<FoundEntry> entries = found.entries();
         Sign sign = found.hasFailure() ? Sign.ERROR : entries.isEmpty() ? Sign.OK : Sign.ONLY;
         String state = found.hasFailure() ? "the cluster needs attention" : entries.isEmpty() ? "healthy" : "no open failure";
-        List<Html> lines = new ArrayList<>();
-        entries.stream().limit(MOST_ON_FIRST_PAGE).forEach(entry -> lines.add(Html.of("li", Html.of("b", entry.summary()), " " + entry
-                .detail())));
-        int more = entries.size() - lines.size();
+        List<Html> lines = onFirstPage().stream().<Html>map(entry -> Html.of("li", Html.of("b", entry.summary()), " " + entry.detail()))
+                .toList();
+        long more = entries.size() - entries.stream().filter(onFirstPage()::contains).count();
         String text = (entries.isEmpty() ? found.headline() + " " : "") + quorum.headline()
                 + (more == 0 ? "" : " %s under %s.".formatted(Count.of(more, "more entry follows", "more entries follow"), DETAILS));
         return List.of(Html.of("section", Html.of("h2", sign.html(), StartState.AS_FOUND + ": " + state),
-                lines.isEmpty() ? "" : Html.of("ul", lines), Html.of("p", text))
+                lines.isEmpty() ? "" : Html.of("ul", lines),
+                found.recovery().text().map(result -> Html.of("p", Html.of("b", "Pending recovery: "), result)).stream().toList(),
+                Html.of("p", text))
                 .styled("verdict " + sign.name().toLowerCase(Locale.ROOT)));
+    }
+
+    /// If there are too many entries, those on guest nodes give way to those on their hosts. Then each kind gets one line.
+    private List<FoundEntry> onFirstPage() {
+        List<FoundEntry> entries = found.entries();
+        if (entries.size() > MOST_ON_FIRST_PAGE) {
+            entries = entries.stream().filter(entry -> !entry.kind().isAboutNodes() || entry.subjects().stream().anyMatch(this::hasPower)
+                    || subjects(entry.kind()).stream().noneMatch(this::hasPower)).toList();
+        }
+        if (entries.stream().skip(MOST_ON_FIRST_PAGE).anyMatch(entry -> entry.kind().isFailure())) {
+            entries = Groups.of(entries, FoundEntry::kind).stream().map(alike -> alike.size() == 1 ? alike.getFirst()
+                    : new FoundEntry(alike.getFirst().kind(), subjects(alike.getFirst().kind()).stream().distinct().toList(), "")).toList();
+        }
+        return entries.stream().limit(MOST_ON_FIRST_PAGE).toList();
+    }
+
+    /// Whether a node is a cluster node or a remote node. A guest node or a container goes down with its host.
+    private boolean hasPower(String node) {
+        return facts.nodes().find(node).filter(each -> each.kind() != Node.Kind.GUEST).isPresent();
     }
 
     /// Returns the first of the next steps, if the status calls for one.
@@ -65,9 +86,11 @@ final class FoundSection {
             sentences.add("Restore quorum.");
         }
         List<String> unfenceable = subjects(Kind.UNFENCEABLE);
+        List<String> machines = unfenceable.stream().filter(this::hasPower).toList();
         if (!unfenceable.isEmpty()) {
-            sentences.add("Power off %s manually. Only when a node is certainly off, run %s.".formatted(Names.listed(unfenceable, NAMED),
-                    commands.confirmFencing("NODE")));
+            sentences.add(machines.isEmpty() ? "Stop the VM or container of %s manually.".formatted(Names.listed(unfenceable, NAMED))
+                    : "Power off %s manually.".formatted(Names.listed(machines, NAMED)));
+            sentences.add("Only when a node is certainly off, run %s.".formatted(commands.confirmFencing("NODE")));
         }
         if (!subjects(Kind.FENCING).isEmpty()) {
             sentences.add("Check that the fencing of %s completes.".formatted(Names.listed(subjects(Kind.FENCING), NAMED)));
@@ -108,10 +131,10 @@ final class FoundSection {
             section.add(table.html("inventory"));
         }
         List<Html> abridged = new ArrayList<>();
-        for (int i = 0; i < found.entries().size(); i++) {
-            FoundEntry entry = found.entries().get(i);
+        List<FoundEntry> shown = onFirstPage();
+        for (FoundEntry entry : found.entries()) {
             boolean isLong = entry.subjects().size() > NAMED + 1 && !entry.kind().isAboutNodes();
-            if (i >= MOST_ON_FIRST_PAGE || isLong) {
+            if (!shown.contains(entry) || isLong) {
                 abridged.add(Html.of("li", entry.text(), isLong ? Html.of("small", "All: " + Ranges.all(entry.subjects()) + ".") : ""));
             }
         }

@@ -20,6 +20,7 @@ import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.state.QuorumState;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
@@ -31,6 +32,8 @@ final class FrontPage {
 
     private static final int MOST_ASSUMPTIONS = 3;
     private static final int MOST_RULES = 4;
+    /// A longer headline needs a second line.
+    private static final int LETTERS_IN_HEADLINE = 60;
 
     private final Review review;
     private final int decisions;
@@ -104,7 +107,7 @@ final class FrontPage {
                     (review.hasOpenGoals() ? review.goals().headline() + ". " : "") + "Nothing is promised until the errors are fixed.");
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
-                review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the hosts are reconfigured",
+                review.needsWorkOnHosts() ? "the hosts are reconfigured" : "",
                 review.found().flatMap(FoundState::of).filter(state -> !state.entries().isEmpty())
                         .map(state -> state.hasFailure() ? "the cluster has recovered" : "the cluster status is reviewed").orElse(""),
                 review.uncompared().isEmpty() ? "" : "all cluster files are compared",
@@ -113,13 +116,18 @@ final class FrontPage {
                 decisions == 0 ? "" : Count.of(decisions, "risk is", "risks are") + " decided").filter(text -> !text.isEmpty()).toList();
         GoalMatrix goals = review.goals();
         if (review.hasOpenGoals()) {
-            String headline = goals.headline();
-            return withPromises(Sign.of(goals.verdict().orElseThrow()), "Not ready: " + Character.toLowerCase(headline.charAt(0))
-                    + headline.substring(1), "The design can be signed once %s. %s".formatted(Names.listed(open), found));
+            String headline = "Not ready: " + Character.toLowerCase(goals.headline().charAt(0)) + goals.headline().substring(1);
+            boolean fits = headline.length() <= LETTERS_IN_HEADLINE;
+            return withPromises(Sign.of(goals.verdict().orElseThrow()), fits ? headline : "Not ready: not all goals are met",
+                    "%sThe design can be signed once %s. %s".formatted(fits ? "" : goals.headline() + ". ", Names.listed(open), found));
+        }
+        String summary = goals.headline() + ". " + found;
+        if (review.hasFailureNow()) {
+            return withPromises(Sign.ERROR, "Not ready: the cluster must recover first", summary);
         }
         boolean hasAcceptedRisk = goals.verdict().filter(GoalVerdict.ACCEPTED::equals).isPresent();
         return withPromises(open.isEmpty() && !hasAcceptedRisk ? Sign.OK : Sign.ONLY,
-                "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)), goals.headline() + ". " + found);
+                "Ready for acceptance tests" + (open.isEmpty() ? "" : " after the next steps"), summary);
     }
 
     private String openWarnings() {
@@ -199,11 +207,11 @@ final class FrontPage {
         return shown;
     }
 
-    /// The nodes of which the design does not show that fencing works.
+    /// The nodes that count as fenceable, although the design does not show that their fencing works.
     private Optional<String> unproven() {
-        return Optional.of(NodeFencing.of(review.facts()).byDevice()
-                .filter(row -> row.verdict().isPossible() && row.verdict().kind() != Verdict.Kind.WORKS).map(row -> row.node().name())
-                .toList()).filter(nodes -> !nodes.isEmpty()).map(Ranges::of);
+        List<String> nodes = NodeFencing.of(review.facts()).byDevice().filter(row -> row.verdict().kind() != Verdict.Kind.WORKS)
+                .filter(row -> NodeFenceability.of(review.facts(), row).canBeFenced()).map(row -> row.node().name()).toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(Ranges.of(nodes));
     }
 
     /// What the author has to say in words of their own: the notes of the design, and those on the drawing, which may be too small to read.

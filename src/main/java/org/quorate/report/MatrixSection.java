@@ -61,7 +61,8 @@ final class MatrixSection {
         if (!idle.isEmpty()) {
             note.add("Not listed, because disabled or unable to start: %s. ".formatted(Wording.services(idle)));
         }
-        note.add(new Promises(review).dependents() + " ");
+        Promises promises = new Promises(review);
+        note.add(promises.bystander() + promises.dependents() + " ");
         review.doubts().ifPresent(note::add);
         return new FirstPage.Section("Which service survives what", answered.table(), "goals", note, ROWS_TOGETHER);
     }

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.analysis.Facts;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.FindingEntry;
 import org.quorate.rules.FixForecast;
+import org.quorate.rules.Fixer;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -33,11 +36,19 @@ final class NextSteps {
             steps.add("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")));
         }
         corosync().ifPresent(steps::add);
+        if (review.uncompared().isPresent()) {
+            steps.add("Compare the design with all files of the cluster.");
+        }
+        if (review.needsWorkOnHosts()) {
+            steps.add("Reconfigure the hosts as described above.");
+        }
         if (review.isRefused() || review.hasOpenGoals()) {
             steps.add("Create a new report from the corrected design.");
         } else {
             steps.add((review.isAheadOfCluster() ? "Apply the changes. " : "")
-                    + "Go through the preparation checklist, run the acceptance tests, and sign the report.");
+                    + (review.hasFailureNow() ? "Wait until the cluster has recovered. " : "")
+                    + (review.isInstalled() ? "Run the acceptance tests in a maintenance window, and sign the report."
+                            : "Go through the preparation checklist, run the acceptance tests, and sign the report."));
         }
         return List.of(Html.of("h2", "Next steps"), Html.of("ol", steps.stream().map(step -> Html.of("li", step)).toList()));
     }
@@ -47,9 +58,11 @@ final class NextSteps {
         if (entries.isEmpty()) {
             return Optional.empty();
         }
-        long automatic = review.entries().stream().flatMap(entry -> entry.causes().stream()).map(Cause::finding)
+        boolean isExact = FixForecast.applies(review.design(), review.result());
+        long offered = review.entries().stream().flatMap(entry -> entry.causes().stream()).map(Cause::finding)
                 .filter(finding -> !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()).count();
-        String bound = FixForecast.applies(review.design(), review.result()) ? "" : "up to ";
+        long automatic = isExact && offered > 0 ? appliedFixes() : offered;
+        String bound = isExact ? "" : "up to ";
         FindingSections table = new FindingSections(review);
         List<String> last =
                 IntStream.range(0, entries.size()).filter(i -> table.isLast(entries.get(i))).mapToObj(i -> "no. " + (i + 1)).toList();
@@ -60,12 +73,20 @@ final class NextSteps {
                         Count.of(automatic, "automatic fix", "automatic fixes"))));
     }
 
+    /// Counts by doing what the command does, because one fix can settle or change another finding.
+    private int appliedFixes() {
+        Facts facts = review.found().filter(_ -> review.changes().isEmpty()).orElse(review.facts());
+        return new Fixer(review.checker()).fix(DesignCheck.of(review.checker(), review.design(), facts), List.of()).applied().size();
+    }
+
     /// The only place that reports the missing file. Results that depend on it are marked as assumed.
     private Optional<String> corosync() {
         long skipped = review.result().unjudged().stream().filter(review::lacksOnlyCorosync).map(CheckResult.Unjudged::rule).distinct()
                 .count();
+        long all = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
+        String rules = skipped == all ? Count.of(skipped, "skipped rule") : "%d of the %d skipped rules".formatted(skipped, all);
         return review.quorum().missingFile().map(assumed -> assumed
                 + " Copy /etc/corosync/corosync.conf from a node, and import it with the CIB."
-                + (skipped == 0 ? "" : " %s the file.".formatted(Count.of(skipped, "skipped rule needs", "skipped rules need"))));
+                + (skipped == 0 ? "" : " %s %s the file.".formatted(rules, Count.form(skipped, "needs", "need"))));
     }
 }

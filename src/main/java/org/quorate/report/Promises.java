@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Drift;
 import org.quorate.analysis.Resources;
+import org.quorate.model.Clone;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.simulate.goal.GoalCell;
@@ -19,7 +21,11 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
@@ -28,6 +34,7 @@ import org.quorate.text.Names;
 /// States in sentences what the goal matrix promises, and what it does not.
 record Promises(Review review) {
 
+    private static final int MOST_REPLAYS = 6;
     private static final int MOST_SENTENCES = 4;
 
     String promised() {
@@ -113,15 +120,16 @@ record Promises(Review review) {
                 + review.goals().timeBasis().map(" "::concat).orElse("");
     }
 
-    /// Names the services that are interrupted when another service restarts.
+    /// Names the services that are interrupted when another service is recovered. They may restart, move or change their role.
     String dependents() {
         Resources resources = review.facts().resources();
         Set<String> services = Services.of(review.facts()).names();
         Map<String, Set<String>> dependents = new LinkedHashMap<>();
         for (GoalCell cell : cells(each -> each.kind() == FailureKind.CRASH)) {
             GoalService service = cell.service();
-            String name =
-                    service.instances() > 1 ? "all %d instances of %s".formatted(service.instances(), service.name()) : service.name();
+            // A promotable service is already down while its promoted role moves.
+            boolean losesAll = service.instances() > 1 && service.resource() instanceof Clone clone && !clone.isPromotable();
+            String name = losesAll ? "all %d instances of %s".formatted(service.instances(), service.name()) : service.name();
             cell.trials().stream().filter(trial -> trial.service().equals(service.name()) && trial.effect().downtime().isPresent())
                     .flatMap(trial -> trial.failure().parts().stream())
                     .flatMap(part -> review.facts().topology().find(part.element(), Resource.class).stream())
@@ -130,8 +138,29 @@ record Promises(Review review) {
                     .forEach(other -> dependents.computeIfAbsent(other, _ -> new HashSet<>()).add(name));
         }
         return abridged(dependents.entrySet().stream()
-                .map(each -> "Recovering %s also restarts %s.".formatted(each.getKey(), Wording.services(each.getValue()))).toList(),
+                .map(each -> "Recovering %s also interrupts %s.".formatted(each.getKey(), Wording.services(each.getValue()))).toList(),
                 "Services by lane shows the other dependencies.");
+    }
+
+    /// Explains, with one example, why a host failure interrupts a service that runs on another host.
+    String bystander() {
+        Resources resources = review.facts().resources();
+        Set<String> loose = Drift.loose(review.facts()).stream().map(Resource::name).collect(Collectors.toSet());
+        List<GoalTrial> trials = cells(cell -> cell.kind() == FailureKind.HOST).stream().flatMap(cell -> cell.worst().stream())
+                .filter(trial -> loose.contains(trial.service()) && trial.effect().downtime().isPresent()).limit(MOST_REPLAYS).toList();
+        for (GoalTrial trial : trials) {
+            Outcome outcome = trial.outcome(review.fresh());
+            List<String> lost = outcome.fenced().stream().map(FencingOutcome::node).toList();
+            Optional<Fate> moved = outcome.fates(Turn.MOVED).filter(fate -> fate.from().filter(node -> !lost.contains(node)).isPresent())
+                    .filter(fate -> resources.find(fate.resource()).map(resources::outermost).map(Resource::name)
+                            .filter(trial.service()::equals).isPresent())
+                    .findFirst();
+            if (!lost.isEmpty() && moved.isPresent()) {
+                return "Without resource-stickiness, Pacemaker can move a service to balance the load: if %s%s, %s leaves %s. ".formatted(
+                        trial.failure().phrase(), trial.condition(), trial.service(), moved.get().from().orElseThrow());
+            }
+        }
+        return "";
     }
 
     private static String abridged(List<String> sentences, String rest) {

@@ -115,7 +115,8 @@ public final class ReportText {
                 changes.filter(_ -> !review.isRefused()).map(each -> each.applying(review.rules())).orElse(List.of()),
                 design.apply(new Inventory(review).section()), drawn.mark(sizing.join()), design.apply(FlowsSection.of(review.facts())),
                 drawn.mark(services.join()), design.apply(Software.of(review)), diagrams.subList(1, diagrams.size()),
-                design.apply(review.isRefused() ? List.of() : Checklist.of(review)), design.apply(Checklist.outside(review)),
+                design.apply(review.isRefused() || review.isInstalled() ? List.of() : Checklist.of(review)),
+                design.apply(Checklist.outside(review)),
                 drawn.mark(tests.join()), drawn.mark(upkeep.join()), signatures(review, decisions.count() > 0));
     }
 

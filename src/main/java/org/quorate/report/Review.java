@@ -38,6 +38,7 @@ import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -312,6 +313,21 @@ public record Review(
     /// Whether there are changes that the cluster does not have yet.
     boolean isAheadOfCluster() {
         return changes.filter(Changes::arePending).isPresent();
+    }
+
+    /// Whether the status reports lost quorum, an unclean node, or a failed or blocked resource.
+    boolean hasFailureNow() {
+        return found.flatMap(FoundState::of).filter(FoundState::hasFailure).isPresent();
+    }
+
+    /// Whether the design assumes a correction on the hosts that no change of the cluster makes.
+    boolean needsWorkOnHosts() {
+        return changes.filter(each -> !each.found().refuted().isEmpty()).isPresent();
+    }
+
+    /// Whether the design is the unchanged import of a cluster that has run, so that nothing remains to be installed.
+    boolean isInstalled() {
+        return !files.isEmpty() && found.isPresent() && !isAheadOfCluster();
     }
 
     /// What no failure was tried of.

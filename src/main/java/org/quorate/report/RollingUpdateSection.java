@@ -13,6 +13,8 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
 import org.quorate.simulate.sweep.EquivalentRemotes;
+import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -58,11 +60,15 @@ final class RollingUpdateSection {
                         ", and wait until the cluster is stable before the next node. "
                                 + review.setAside().map("The design keeps %s. Keep that state after the upgrade. "::formatted)
                                         .orElse("")
-                                + (steps.stream().allMatch(step -> step.unfenceable().isEmpty()) && review.unfenceable().isEmpty()
+                                + (steps.stream().allMatch(step -> step.unfenceable().isEmpty()) && isEachNodeFenceable()
                                         ? "All nodes can be fenced throughout. " : "")
                                 + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
                                         : "Resources on a guest node stop while that guest node is upgraded.")).styled("flow"),
                 order(withSimilarMembers(isFolded ? update.runs() : steps.stream().map(List::of).toList()))));
+    }
+
+    private boolean isEachNodeFenceable() {
+        return review.unfenceable().isEmpty() && Fenceability.of(review.facts()).nodes().stream().allMatch(NodeFenceability::canBeFenced);
     }
 
     /// In a large cluster, a step names only one moved resource, so consecutive cluster nodes with the same impact share a row.

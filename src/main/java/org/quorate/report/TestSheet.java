@@ -53,7 +53,7 @@ final class TestSheet {
                 .distinct().toList();
         return devices.isEmpty() ? Optional.empty()
                 : Optional.of(("Test each fallback fence device (%s) that no test above has used: "
-                        + "disable the devices of the earlier fencing levels, fence the node, then enable the devices again.")
+                        + "disable the devices that Pacemaker can try before it, fence the node, then enable the devices again.")
                         .formatted(Ranges.of(devices)));
     }
 

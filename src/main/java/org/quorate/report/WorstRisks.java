@@ -1,9 +1,16 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.ElementId;
+import org.quorate.model.Resource;
 import org.quorate.rules.FindingEntry;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
@@ -25,10 +32,12 @@ final class WorstRisks {
         List<FailureResult> outages = results.all().stream().filter(each -> !each.isTolerated())
                 .filter(each -> results.category(each) != FailureResults.Category.MISSED).sorted(FailureResult.BY_IMPACT.reversed())
                 .toList();
-        for (List<FailureResult> group : words.folded(outages).stream().limit(SHOWN - risks.size()).toList()) {
+        List<Finding> listed = entries.stream().flatMap(entry -> entry.findings().stream()).toList();
+        List<FailureResult> further = risks.size() == SHOWN ? List.of()
+                : outages.stream().filter(outage -> !isExplained(review, outage, listed)).toList();
+        for (List<FailureResult> group : words.folded(further).stream().limit(SHOWN - risks.size()).toList()) {
             boolean isAccepted = group.stream().allMatch(each -> results.category(each) == FailureResults.Category.ACCEPTED);
-            risks.add(Html.of("li", Html.of("b", words.named(group) + ": "), words.impact(group) + ".", isAccepted
-                    ? " This risk is accepted." : ""));
+            risks.add(Html.of("li", outage(words, group), isAccepted ? " This risk is accepted." : ""));
         }
         external.all().stream().limit(SHOWN - risks.size())
                 .forEach(risk -> risks.add(Html.of("li", Html.of("b", risk.what() + ": "), risk.stops() + ".")));
@@ -39,6 +48,36 @@ final class WorstRisks {
                     : List.of(heading, Html.of("p", "No error or warning is open, and no simulated failure leaves a service stopped."));
         }
         return List.of(Scope.DESIGN.mark(heading), Html.of("ol", risks));
+    }
+
+    /// Whether one of the findings already reports the cause of an outage.
+    private static boolean isExplained(Review review, FailureResult outage, List<Finding> listed) {
+        Set<ElementId> failed = outage.failure().parts().stream().map(Part::element).collect(Collectors.toSet());
+        Set<String> withoutFailover = new HashSet<>();
+        boolean hasFencingError = false;
+        for (Finding finding : listed) {
+            if (finding.has(Trait.ADVISED) && !failed.isEmpty() && finding.subjects().containsAll(failed)) {
+                return true;
+            }
+            if (finding.has(Trait.NO_FAILOVER_NODE) || finding.has(Trait.ONE_PLACE)) {
+                finding.subjects().stream().flatMap(id -> review.facts().topology().find(id, Resource.class).stream())
+                        .forEach(resource -> withoutFailover.add(review.facts().resources().outermost(resource).name()));
+            }
+            hasFencingError |= finding.severity() == Severity.ERROR && finding.rule().startsWith("FEN-");
+        }
+        if (!outage.down().isEmpty() && withoutFailover.containsAll(outage.down())) {
+            return true;
+        }
+        List<String> unfenceable = hasFencingError ? review.unfenceable() : List.of();
+        return !unfenceable.isEmpty()
+                && outage.outcome(review.fresh()).fenced().stream().anyMatch(fencing -> unfenceable.contains(fencing.node()));
+    }
+
+    /// Describes the first failure of a group, without the services that survive it.
+    private static List<Object> outage(FailureWords words, List<FailureResult> group) {
+        FailureResult first = group.getFirst();
+        return List.of(Html.of("b", "If " + first.failure().phrase() + ", "), first.only(trial -> trial.effect().isDown()).impact() + ".",
+                group.size() == 1 ? "" : " Failures of this kind: %s.".formatted(words.named(group)));
     }
 
     /// The same mistake in three objects is one risk. Each missed goal has its own cause.

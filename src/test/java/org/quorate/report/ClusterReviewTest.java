@@ -28,13 +28,13 @@ class ClusterReviewTest {
     private static final String OF_LOST_NODE = report(LOST_NODE);
 
     /// Returns the text, with `##` before headings and each sign as `[ok]`.
-    private static String report(String input) {
+    static String report(String input) {
         return Answer.to("export", input, "--format", "report").out().replaceAll("<svg[^>]*class=\"sign (\\w+)\".*?</svg>", "[$1]")
                 .replaceAll("(?s)<style>.*?</style>|<svg.*?</svg>", "").replace("<h2>", "##").replaceAll("<(td|th|small)\\b[^>]*>", " ")
                 .replaceAll("<[^>]*>", "").replaceAll("\\s+", " ");
     }
 
-    private static String section(String report, String title) {
+    static String section(String report, String title) {
         return Stream.of(report.split("##", -1)).filter(each -> each.startsWith(title)).findFirst().orElseThrow();
     }
 
@@ -51,7 +51,7 @@ class ClusterReviewTest {
         assertThat(section(OF_LOST_NODE, "Nodes and resources As found")).contains("2 of 3 votes",
                 "remote1 [error]unclean, cannot be fenced app");
         assertThat(section(OF_LOST_NODE, "Quorum All nodes up")).contains("Quorate: 3 of 3 votes", "assuming default settings");
-        assertThat(section(OF_LOST_NODE, "Impact of unfixed errors All nodes up")).doesNotContain("cannot run on any node");
+        assertThat(section(OF_LOST_NODE, "Outages in the current design All nodes up")).doesNotContain("cannot run on any node");
         String afterPageOne = OF_LOST_NODE.substring(OF_LOST_NODE.indexOf("##Diagram") + 2, OF_LOST_NODE.indexOf("##Signatures"));
         assertThat(afterPageOne.split("##", -1))
                 .allSatisfy(section -> assertThat(section).containsPattern("^[\\w ,]{1,40} (As found|All nodes up|Design) "));

@@ -91,7 +91,7 @@ class ReportTextTest {
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
                         "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
                         "Add a second switch for ring0", "Buy: 1 switch")
-                .doesNotContain("Required fixes, worst first", "Impact of unfixed errors");
+                .doesNotContain("Required fixes, worst first", "Outages in the current design");
     }
 
     @Test
@@ -256,7 +256,7 @@ class ReportTextTest {
 
         assertThat(text(
                 ReportText.html(review(design).since(found, Optional.of(found), List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("once the changes are applied", "As found in case.tgz, the cluster has 1 error",
+                .contains("after the next steps", "Apply the changes.", "As found in case.tgz, the cluster has 1 error",
                         "network interfaces of node2 and node3 are unknown", "192.0.2.11198.51.100.11");
     }
 
@@ -267,7 +267,7 @@ class ReportTextTest {
         Design told = alone.withTopology(alone.topology().withElements(alone.topology().elements().with(host.withPorts(List.of()))));
         assertThat(text(
                 ReportText.html(review(told).since(told, Optional.of(alone), List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("once the hosts are reconfigured", "0 errors and 5 warnings. The design assumes",
+                .contains("after the next steps", "Reconfigure the hosts", "0 errors and 5 warnings. The design assumes",
                         message(alone, "NET-16"),
                         "assume that the quorum device is reachable. The predictions may be wrong");
     }
@@ -323,7 +323,7 @@ class ReportTextTest {
     @Test
     void withoutCorosyncConfNothingIsSimplyReady() throws IOException, UnusableFileException {
         assertThat(text(report(imported(Files.readString(Path.of("src/test/resources/cases/sbd-disk.xml"))))))
-                .contains("once corosync.conf is reviewed", "may fail, assuming default settings");
+                .contains("after the next steps", "corosync.conf is missing", "may fail, assuming default settings");
     }
 
     @Test
@@ -364,7 +364,7 @@ class ReportTextTest {
                 .containsPattern("Host [ab] or [ab][^.]*web is down for about \\d+ s").contains(
                         "Until the repair, one of a and b cannot be fenced", "Because of the fencing delay, b is fenced",
                         "start with the node that runs the fewest",
-                        "contains the passwords of ilo-a and ilo-b").doesNotContain("hunter2");
+                        "parameters of ilo-a and ilo-b").doesNotContain("hunter2");
     }
 
     @Test

@@ -87,7 +87,7 @@ class SignOffTest {
     void withoutGoalsEachOutageIsADecision() throws Exception {
         String report = text(withGoals("san-one-switch", ""));
 
-        assertThat(report).contains("Ready for acceptance tests, once", "Promised: Nothing.");
+        assertThat(report).contains("Ready for acceptance tests after the next steps", "Promised: Nothing.");
         assertThat(section(report, "Required decisions")).contains("sw-san", "No goal covers this failure.");
     }
 
@@ -161,7 +161,7 @@ class SignOffTest {
         Pattern downtime = Pattern.compile("down for about (?:\\d+ to )?(\\d+) s");
         List<Integer> times = downtime.matcher(report).results().map(each -> Integer.valueOf(each.group(1))).toList();
 
-        assertThat(report).contains("Recovering licence also restarts all 40 instances of worker-clone.",
+        assertThat(report).contains("Recovering licence also interrupts all 40 instances of worker-clone.",
                 "head1 on esx-a and head2 on esx-b");
         assertThat(ReportText.html(review)).contains("2 services").doesNotContainPattern("\\d\\d services");
         assertThat(times.getFirst()).as("the slowest failover").isEqualTo(Collections.max(times));

@@ -1,5 +1,6 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,7 +10,9 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceLogin;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Pdu;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -40,10 +43,14 @@ final class Fen15AddressAndLogin implements Rule {
                 device.primitive().id())
                 .because("The agent cannot connect or log in, so fencing fails.");
         Optional<String> drawn = lacking.contains("address") ? drawnAddress(facts, device) : Optional.empty();
-        Problem addressed = drawn.map(address -> problem.fix(ResourceRemedy.setParameter(device.primitive(), "ip", address)))
-                .orElse(problem);
-        return Optional.of(lacking.contains("password") ? addressed.fix(ResourceRemedy.nameSecret(device.primitive(), "password",
-                device.name().replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-", "x"))) : addressed);
+        List<Edit> edits = new ArrayList<>();
+        drawn.ifPresent(address -> edits.add(ResourceRemedy.setParameter(device.primitive(), "ip", address)));
+        if (lacking.contains("password")) {
+            edits.add(ResourceRemedy.nameSecret(device.primitive(), "password",
+                    device.name().replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-", "x")));
+        }
+        // A fix that supplies only some of the settings would leave the finding.
+        return Optional.of(edits.size() < lacking.size() ? problem : problem.fix(edits.stream().reduce(Remedy::both).orElseThrow()));
     }
 
     private static List<String> lacking(FenceDevice device) {

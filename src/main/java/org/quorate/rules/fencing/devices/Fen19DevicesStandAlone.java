@@ -8,6 +8,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Constraint;
+import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
@@ -32,6 +33,7 @@ final class Fen19DevicesStandAlone implements Rule {
 
     private static Stream<Problem> containers(Facts facts, Primitive device) {
         Stream<Problem> group = facts.resources().groupOf(device.name()).stream()
+                .filter(each -> each.members().size() > 1 || isLinked(facts, each))
                 .map(each -> Problem.of("Fence device " + device.name() + " is in group " + each.name() + ".", device.id(),
                         each.id())
                         .because("A failed start of one member also stops the later members, and a stopped device is not monitored.")
@@ -44,14 +46,23 @@ final class Fen19DevicesStandAlone implements Rule {
         return Stream.concat(group, clone);
     }
 
-    private static Stream<Problem> dependencies(Facts facts, Primitive device) {
+    /// A group of one device changes nothing, unless it is cloned, ordered or colocated.
+    private static boolean isLinked(Facts facts, Group group) {
+        return facts.resources().parent(group.name()).isPresent() || links(facts, group.name()).findAny().isPresent();
+    }
+
+    private static Stream<Constraint> links(Facts facts, String resource) {
         return facts.topology().all(Constraint.class).filter(constraint -> switch (constraint) {
-            case OrderConstraint order -> order.first().equals(device.name()) || order.then().equals(device.name());
+            case OrderConstraint order -> order.first().equals(resource) || order.then().equals(resource);
             case ColocationConstraint colocation -> colocation.weight() > 0
-                    && (colocation.resource().equals(device.name()) || colocation.with().equals(device.name()));
-            case OrderSetConstraint _, ColocationSetConstraint _ -> constraint.resources().contains(device.name());
+                    && (colocation.resource().equals(resource) || colocation.with().equals(resource));
+            case OrderSetConstraint _, ColocationSetConstraint _ -> constraint.resources().contains(resource);
             case LocationConstraint _, TicketConstraint _ -> false;
-        }).map(constraint -> Problem.of("Constraint " + constraint.name() + " links fence device " + device.name()
+        });
+    }
+
+    private static Stream<Problem> dependencies(Facts facts, Primitive device) {
+        return links(facts, device.name()).map(constraint -> Problem.of("Constraint " + constraint.name() + " links fence device " + device.name()
                 + " to another resource.", device.id(), constraint.id())
                 .because("Pacemaker uses the device regardless of the constraint. If the device needs that resource, "
                         + "it cannot fence the node that runs the resource.")

@@ -22,7 +22,13 @@ class Fen15AddressAndLoginTest {
     @Test
     void nothingButAList() {
         RuleVerdict.of(rule, Designs.cluster().nodes(1).fence("f1", "fence_ipmilan", "node1"))
-                .finds(on("f1").stating(ADDRESS, USER, PASSWORD)).everyFixRemoves();
+                .finds(on("f1").stating(ADDRESS, USER, PASSWORD)).offersNothing();
+    }
+
+    @Test
+    void thePasswordIsOfferedIfNothingElseIsMissing() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(1).fence("f1", "fence_ipmilan", "node1").param("f1", "ip", "10.8.0.1")
+                .param("f1", "username", "admin")).finds(on("f1").stating(PASSWORD).omitting(ADDRESS, USER)).everyFixRemoves();
     }
 
     @Test

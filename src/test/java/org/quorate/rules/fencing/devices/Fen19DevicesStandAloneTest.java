@@ -18,8 +18,13 @@ class Fen19DevicesStandAloneTest {
 
     @Test
     void inAGroupOfItsOwn() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().group("G", "fence-node1"))
-                .finds(on("fence-node1", "G")).everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().group("G", "fence-node1")).findsNothing();
+    }
+
+    @Test
+    void inAGroupOfItsOwnThatFollowsAnotherResource() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().resource("A").group("G", "fence-node1").order("A", "G"))
+                .finds(on("fence-node1", "G"));
     }
 
     @Test
