@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.FindingEntry;
 import org.quorate.rules.FixForecast;
@@ -76,7 +77,9 @@ final class NextSteps {
     /// Counts by doing what the command does, because one fix can settle or change another finding.
     private int appliedFixes() {
         Facts facts = review.found().filter(_ -> review.changes().isEmpty()).orElse(review.facts());
-        return new Fixer(review.checker()).fix(DesignCheck.of(review.checker(), review.design(), facts), List.of()).applied().size();
+        // Given a cluster's files, the command omits the rules that concern only a design file.
+        Checker checker = review.files().isEmpty() ? review.checker() : review.checker().forCluster();
+        return new Fixer(checker).fix(DesignCheck.of(checker, review.design(), facts), List.of()).applied().size();
     }
 
     /// The only place that reports the missing file. Results that depend on it are marked as assumed.

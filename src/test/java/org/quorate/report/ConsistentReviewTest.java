@@ -157,16 +157,28 @@ class ConsistentReviewTest {
 
     @Test
     void aServiceThatMovesFromAHealthyHostIsExplained(@TempDir Path folder) throws IOException {
-        String services = Stream.of("a", "b", "c", "d", "e", "f").map(name -> dummy(name, "")).collect(Collectors.joining());
+        String services = Stream.of("a", "b", "c").map(name -> dummy(name, "")).collect(Collectors.joining());
         String remote = primitive("r1", "ocf' provider='pacemaker", "remote", "");
-        String fence = primitive("bmc-r1", "stonith", "fence_ipmilan", pairs("instance", "bmc-r1", "ip=192.0.2.9", "pcmk_host_list=r1"));
-        String bans = Stream.of("a", "b", "c", "d", "e", "f")
+        String slowFencing = primitive("bmc-r1", "stonith", "fence_ipmilan",
+                pairs("instance", "bmc-r1", "ip=192.0.2.9", "pcmk_host_list=r1", "pcmk_delay_base=30s"));
+        String bans = Stream.of("a", "b", "c")
                 .map(name -> "<rsc_location id='ban-%1$s' rsc='%1$s' node='r1' score='-INFINITY'/>".formatted(name))
                 .collect(Collectors.joining());
         Path file = Files.writeString(folder.resolve("loose.xml"),
-                CIB.formatted(remote + devices("ip=192.0.2.1") + fence + services, bans, "", ""));
+                CIB.formatted(remote + services + devices("ip=192.0.2.1") + slowFencing, bans, "", ""));
 
-        assertThat(ClusterReviewTest.report(file.toString())).containsPattern("to balance the load: if host \\w+ fails[^.]*, \\w leaves n");
+        assertThat(ClusterReviewTest.report(file.toString())).containsPattern("balance the load: if host r1 fails[^.]*, \\w leaves n");
+    }
+
+    @Test
+    void aPromotionThatMovesIsNoRestart(@TempDir Path folder) throws IOException {
+        String resources = devices("ip=192.0.2.1") + dummy("vip", pairs("meta", "vip", "migration-threshold=1"))
+                + "<clone id='db-clone'>%s%s</clone>".formatted(pairs("meta", "db-clone", "promotable=true"),
+                        primitive("db", "ocf' provider='pacemaker", "Stateful", ""));
+        String together = "<rsc_colocation id='with' rsc='vip' with-rsc='db-clone' with-rsc-role='Promoted' score='INFINITY'/>";
+        Path file = Files.writeString(folder.resolve("promoted.xml"), CIB.formatted(resources, together, "", ""));
+
+        assertThat(ClusterReviewTest.report(file.toString())).contains("Recovering vip also interrupts db-clone.");
     }
 
     @Test
