@@ -215,13 +215,15 @@ final class EvidenceSections {
         if (row.ways().isEmpty()) {
             return List.of(row.node().kind(), causes(row.verdict()));
         }
-        return List.of(row.node().kind(), isUnordered(row), limits(row.verdict()), row.ways().stream().map(way -> List.of(limits(way.verdict()),
+        return List.of(row.node().kind(), isUnordered(row), limits(row.verdict()), row.ways().stream().map(way -> List.of(limits(way
+                .verdict()),
                 way.cells().stream().map(cell -> cell.device().replace(row.node().name(), " ")).toList())).toList());
     }
 
     /// The same for nodes that use different devices of the same kinds, such as the PDUs of their racks.
     private List<?> methods(FencingMatrix.ByDevice row) {
-        return List.of(row.node().kind(), isUnordered(row), causes(row.verdict()), row.ways().stream().map(way -> List.of(causes(way.verdict()),
+        return List.of(row.node().kind(), isUnordered(row), causes(row.verdict()), row.ways().stream().map(way -> List.of(causes(way
+                .verdict()),
                 way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList()))
                 .toList());
     }
