@@ -118,7 +118,7 @@ class ConsistentReviewTest {
 
     @Test
     void aRoleOnAnUncleanNodeIsNotStatedAsPresent() {
-        assertThat(section(recovering, "Nodes and resources")).contains("db (promoted before the node became unclean)");
+        assertThat(section(recovering, "Nodes and resources")).contains("db (unclean, was promoted)");
     }
 
     @Test
@@ -179,6 +179,24 @@ class ConsistentReviewTest {
         Path file = Files.writeString(folder.resolve("promoted.xml"), CIB.formatted(resources, together, "", ""));
 
         assertThat(ClusterReviewTest.report(file.toString())).contains("Recovering vip also interrupts db-clone.");
+    }
+
+    @Test
+    void everyBlockedServiceIsOnPageOne(@TempDir Path folder) throws IOException {
+        StringBuilder resources = new StringBuilder(devices());
+        StringBuilder onHost = new StringBuilder();
+        StringBuilder guests = new StringBuilder();
+        for (String name : new String[] {"a", "b", "c", "d", "e"}) {
+            resources.append(dummy("vm-" + name, pairs("meta", "vm-" + name, "remote-node=g" + name))).append(dummy("app-" + name, ""));
+            onHost.append(started("vm-" + name, "Dummy", "start")).append(started("g" + name, "remote", "start"));
+            guests.append("<node_state id='g%1$s' uname='g%1$s' remote_node='true' in_ccm='true'>%2$s</node_state>".formatted(name,
+                    history(started("app-" + name, "Dummy", "start"))));
+        }
+        String cib = CIB.formatted(resources, "", history(onHost.toString()), guests).replace("have-quorum=\"1\"", "have-quorum='0'");
+        String report = ClusterReviewTest.report(Files.writeString(folder.resolve("guests.xml"), cib).toString());
+
+        assertThat(report.substring(0, report.indexOf("Pending recovery"))).contains("n2 is unclean").containsPattern("\\d more are blocked")
+                .doesNotContain("app-a is blocked");
     }
 
     @Test
