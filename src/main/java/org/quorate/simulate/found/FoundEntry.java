@@ -15,9 +15,9 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
     /// The worst first.
     public enum Kind {
         NO_QUORUM("The cluster has no quorum", "The cluster has no quorum"),
-        UNFENCEABLE("is unclean and cannot be fenced", "are unclean and cannot be fenced"),
         /// A failure costs a resource its last working instance.
         STOPPING("will stop, and no node takes over", "will stop, and no node takes over"),
+        UNFENCEABLE("is unclean and cannot be fenced", "are unclean and cannot be fenced"),
         BLOCKED("is blocked", "are blocked"),
         MULTIPLY_ACTIVE("is active on several nodes", "are active on several nodes"),
         FENCING("is unclean and waits for fencing", "are unclean and wait for fencing"),

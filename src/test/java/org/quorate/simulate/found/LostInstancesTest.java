@@ -79,6 +79,7 @@ class LostInstancesTest {
         assertThat(entries(withoutQuorum())).containsSubsequence(
                 "db will stop, and no node takes over. Still active on node1. Cause: the cluster has no quorum.",
                 "db is blocked. Last active on node2. Recovery waits for fencing.", "db has failed. The monitor failed on node1.");
+        assertThat(withoutQuorum().found().headline()).startsWith("The cluster has no quorum. db will stop");
         assertThat(withoutQuorum().found().recovery().text())
                 .contains("Pacemaker stops db on node1, which leaves no working instance. db stays blocked on the other nodes.");
     }
