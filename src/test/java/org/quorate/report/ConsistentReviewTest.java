@@ -195,7 +195,8 @@ class ConsistentReviewTest {
         String cib = CIB.formatted(resources, "", history(onHost.toString()), guests).replace("have-quorum=\"1\"", "have-quorum='0'");
         String report = ClusterReviewTest.report(Files.writeString(folder.resolve("guests.xml"), cib).toString());
 
-        assertThat(report.substring(0, report.indexOf("Pending recovery"))).contains("n2 is unclean").containsPattern("\\d more are blocked")
+        assertThat(report.substring(0, report.indexOf("Pending recovery"))).contains("n2 is unclean").containsPattern(
+                "\\d more are blocked")
                 .doesNotContain("app-a is blocked");
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.AgentDemand;
@@ -27,11 +28,13 @@ final class AgentLimits {
     }
 
     /// @param blocked further resources that cannot start, by name
-    static Topology in(Facts facts, Map<String, Reason> blocked) {
+    /// @param started the primitives whose agent has not refused
+    static Topology in(Facts facts, Map<String, Reason> blocked, Set<String> started) {
         Topology topology = withReplicas(facts);
         Map<ElementId, Resource> limited = new LinkedHashMap<>();
-        topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive).map(reason -> stopped(primitive, reason))
-                .or(() -> fewerPromoted(facts, primitive)).stream()).forEach(each -> limited.put(each.id(), each));
+        topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive).filter(_ -> !started.contains(primitive.name()))
+                .map(reason -> stopped(primitive, reason)).or(() -> fewerPromoted(facts, primitive)).stream())
+                .forEach(each -> limited.put(each.id(), each));
         blocked.forEach((name, reason) -> topology.named(Resource.class, name)
                 .ifPresent(each -> limited.putIfAbsent(each.id(), stopped(each, reason))));
         return limited.isEmpty() ? topology : topology.withElements(topology.elements().with(List.copyOf(limited.values())));

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
@@ -21,7 +22,15 @@ public record ReportedStatus(ClusterState state, List<FailedOperation> failures,
 
     /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
     public static ReportedStatus of(Facts facts, XmlElement cib) {
-        XmlElement configured = SchedulingProblem.cib(AgentState.applied(facts, cib));
+        Facts withAgentState = AgentState.applied(facts, cib);
+        ReportedStatus status = read(withAgentState, cib, Set.of());
+        // An agent that needs fencing refuses only to start. Other refusals can follow from an edit that restarts the resource.
+        List<String> started = status.resources(item -> item.refusal == Reason.REFUSED && !status.state.activity(item).nodes().isEmpty());
+        return started.isEmpty() ? status : read(withAgentState, cib, Set.copyOf(started));
+    }
+
+    private static ReportedStatus read(Facts facts, XmlElement cib, Set<String> started) {
+        XmlElement configured = SchedulingProblem.cib(facts, Map.of(), started);
         Map<String, String> attributes = new HashMap<>(configured.attributes());
         OF_THE_MOMENT.forEach(name -> cib.attribute(name).ifPresent(value -> attributes.put(name, value)));
         XmlElement status = new CibTree(cib).status().orElseThrow(() -> new IllegalArgumentException("the CIB has no status"));

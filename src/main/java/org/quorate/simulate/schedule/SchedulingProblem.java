@@ -118,7 +118,12 @@ public final class SchedulingProblem {
     }
 
     static XmlElement cib(Facts facts, Map<String, Reason> blocked) {
-        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts, blocked)), facts.version()), NodeIds.of(facts.topology())).configuration();
+        return cib(facts, blocked, Set.of());
+    }
+
+    /// @param started the primitives that are known to run, although their agent is expected to refuse
+    static XmlElement cib(Facts facts, Map<String, Reason> blocked, Set<String> started) {
+        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts, blocked, started)), facts.version()), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
         attributes.put("crm_feature_set", facts.version().isAtLeast("3") ? "3.20.0" : "3.16.0");

@@ -36,6 +36,14 @@ class PendingRecoveryTest {
     }
 
     @Test
+    void aRunningResourceIsNotStoppedBecauseItsAgentWouldRefuseToStart() throws IOException {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().with("type=\"Dummy\"", "type=\"controld\"")
+                .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\"");
+
+        assertThat(text(cib, "simulate", "--now")).contains("remote1 app").doesNotContain("stops app", "refuses");
+    }
+
+    @Test
     void aResourceThatAFailureBlocksIsNotCalledRunning() throws IOException {
         FoundCibs cib = FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000).with("interval=\"10s\"",
                 "interval=\"10s\" on-fail=\"block\"");
