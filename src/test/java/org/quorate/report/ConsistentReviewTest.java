@@ -28,7 +28,6 @@ class ConsistentReviewTest {
             <node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="down" expected="member">%s</node_state>%s
             </status></cib>
             """;
-    private static final String MONITOR = "<operations><op id='%s-monitor' name='monitor' interval='10s' timeout='60s'/></operations>";
 
     /// n2 waits for fencing. Each cluster node has two devices and no levels, and the remote node has a device with unknown targets.
     private static String recovering = "";
@@ -70,8 +69,8 @@ class ConsistentReviewTest {
     }
 
     private static String primitive(String name, String standard, String type, String attributes) {
-        return "<primitive id='%s' class='%s' type='%s'>%s%s</primitive>".formatted(name, standard, type, attributes,
-                MONITOR.formatted(name));
+        String monitor = "<operations><op id='%s-monitor' name='monitor' interval='10s' timeout='60s'/></operations>".formatted(name);
+        return "<primitive id='%s' class='%s' type='%s'>%s%s</primitive>".formatted(name, standard, type, attributes, monitor);
     }
 
     private static String pairs(String kind, String owner, String... settings) {
