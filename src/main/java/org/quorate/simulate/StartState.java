@@ -9,7 +9,6 @@ import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Startup;
 import org.quorate.simulate.whatif.fencing.PendingRecovery;
-import org.quorate.text.Names;
 
 /// The state that views show and predictions begin with: a fresh start, or the imported [Status] after its pending actions,
 /// as far as their fencing can succeed.

@@ -1,6 +1,5 @@
 package org.quorate.app.view.goals;
 
-import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
