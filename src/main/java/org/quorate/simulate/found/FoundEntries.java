@@ -79,7 +79,9 @@ final class FoundEntries {
                 NodeCondition.STANDBY, Kind.STANDBY, NodeCondition.MAINTENANCE, Kind.MAINTENANCE);
         found.nodes().forEach((node, condition) -> {
             if (kinds.containsKey(condition)) {
-                add(kinds.get(condition), "", node);
+                add(kinds.get(condition), found.isUncleanWithoutFencing(node) ? "crm_mon says UNCLEAN, but Pacemaker plans no fencing."
+                        : "",
+                        node);
             }
         });
     }
@@ -110,6 +112,7 @@ final class FoundEntries {
         if (subjects.keySet().stream().anyMatch(key -> key.kind().isFailure())) {
             found.survivors().stopping().forEach(this::addStopping);
         }
+        found.unpromoted().forEach(name -> add(Kind.UNPROMOTED, "", name));
         found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
         for (List<FailedOperation> ofResource : Groups.of(found.failures(), FailedOperation::resource)) {

@@ -28,6 +28,7 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
         /// A clone instance on an unclean node, while others provide the service.
         LOST_INSTANCE("counts as active until fencing", "count as active until fencing"),
         OFFLINE("is offline", "are offline"),
+        UNPROMOTED("has no promoted instance", "have no promoted instance"),
         STOPPED("is stopped", "are stopped"),
         PENDING("is still joining", "are still joining"),
         STANDBY("is in standby", "are in standby"),

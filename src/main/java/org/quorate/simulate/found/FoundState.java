@@ -21,6 +21,7 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.ReportedStatus;
+import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.simulate.whatif.fencing.PendingRecovery;
 
@@ -156,6 +157,23 @@ public final class FoundState {
                 .collect(Collectors.toSet());
         return present.places().keySet().stream().filter(this::isWorkload).map(this::resource).distinct()
                 .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
+    }
+
+    /// The resources that are active without a promoted instance, although Pacemaker plans one.
+    List<String> unpromoted() {
+        Set<String> active = present.nodes().keySet().stream().map(this::resource).collect(Collectors.toSet());
+        List<String> promoted = promoted(present);
+        return promoted(status.plan()).stream().filter(name -> active.contains(name) && !promoted.contains(name)).toList();
+    }
+
+    private List<String> promoted(Assignment assignment) {
+        return assignment.places().entrySet().stream().filter(each -> each.getValue().role() == Role.PROMOTED)
+                .map(each -> resource(each.getKey())).distinct().toList();
+    }
+
+    /// Whether the status reports no state for a node, and Pacemaker does not fence it for that.
+    boolean isUncleanWithoutFencing(String node) {
+        return status.state().node(node).unclean() && fencing(node).isEmpty();
     }
 
     /// Where the status has each instance, also on an unclean node.

@@ -127,7 +127,9 @@ public record ClusterRows(Facts facts) {
         if (method.isEmpty()) {
             method = "watchdog";
         }
-        return new Entry(outcome.level().map("Level %d"::formatted).orElse("Fenced"), method);
+        boolean isCertain = facts.nodes().find(outcome.node()).filter(node -> node.kind() != Node.Kind.GUEST)
+                .map(node -> facts.fenceAvailability().canCertainlyFence(node, facts.faultTree().outage(List.of()))).orElse(true);
+        return new Entry(outcome.level().map("Level %d"::formatted).orElse(isCertain ? "Fenced" : "Assumed"), method);
     }
 
     private static String method(FenceDevice device) {

@@ -139,8 +139,10 @@ public final class CrmMon {
     private void summary() {
         add(0, "Cluster Summary:", List.of());
         add(1, "Stack: corosync", List.of());
-        Optional<String> dc =
-                problem.nodes.stream().filter(node -> !node.isRemote() && standing(node).isOnline()).map(SchedulerNode::name).findFirst();
+        List<SchedulerNode> online = problem.nodes.stream().filter(node -> !node.isRemote() && standing(node).isOnline()).toList();
+        Optional<String> elected = problem.cib().attribute("dc-uuid");
+        Optional<String> dc = online.stream().filter(node -> elected.equals(Optional.of(node.id()))).findFirst()
+                .or(() -> online.stream().findFirst()).map(SchedulerNode::name);
         add(1, dc.map(name -> "Current DC: %s - partition %s quorum".formatted(name, now.quorate() ? "with" : "WITHOUT"))
                 .orElse("Current DC: NONE"),
                 dc.stream().toList());

@@ -190,6 +190,14 @@ class ReportCommandTest {
     }
 
     @Test
+    void theReportOnAnUnchangedCibOmitsTheRulesForDesignFiles(TestWindow window) throws Exception {
+        window.open(Files.copy(Path.of("src/test/resources/runtime/paf-running.xml"), window.home().resolve("cib.xml")));
+        Frames.until(() -> window.finds("OPS-17"));
+
+        assertThat(report(window, "review.html")).content(StandardCharsets.UTF_8).contains("As found: ").doesNotContain("OPS-17");
+    }
+
+    @Test
     void aReopenedDesignSaysThatItShowsAFreshStartUntilItsCibIsImported(TestWindow window) throws Exception {
         Path cib = Files.copy(Path.of("src/test/resources/cases/status-calm.xml"), window.home().resolve("cib.xml"));
         Path file = window.home().resolve("shop.yaml");

@@ -45,6 +45,15 @@ class GoalTableTest {
     }
 
     @Test
+    void fencingByADeviceWithUnknownTargetsIsAssumed() {
+        Design design = Designs.cluster().hosts(3).fence("shooter", "fence_xvm").resource("web").design();
+        Facts facts = Facts.of(design.topology());
+        GoalTable table = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.HOST)), facts);
+
+        assertThat(table.spoken(table.quorumLine() + 1, table.kinds().indexOf(FailureKind.HOST))).startsWith("Fencing, Any host: Assumed");
+    }
+
+    @Test
     void columnsWithoutAnyAnswerBecomeOneLine() {
         Design design = Designs.cluster().hosts(3).fenceEach().resource("web").design();
         Facts facts = Facts.of(design.topology());

@@ -143,6 +143,22 @@ class LostInstancesTest {
                 .contains("db on node2 waits for recovery. No other instance is promoted.");
     }
 
+    @Test
+    void aCloneThatStillAwaitsItsPromotionIsNamed() throws Exception {
+        FoundCibs cib = cib(CLONE, node(1, ONLINE, db("start")), node(2, ONLINE, db("start")), node(3, ONLINE)).with("<constraints/>",
+                "<constraints><rsc_location id='p' rsc='db-clone' role='Promoted' node='node1' score='100'/></constraints>");
+
+        assertThat(entries(cib)).containsExactly("db has no promoted instance.");
+    }
+
+    @Test
+    void theStatusNamesTheElectedDc() throws Exception {
+        FoundCibs cib = FoundCibs.lostNode().with("dc-uuid=\"1\"", "dc-uuid=\"3\"");
+        ReportedStatus status = StartState.of(cib.facts()).recovery().orElseThrow().status();
+
+        assertThat(CrmMon.of(status.problem(), CrmMon.present(status))).anyMatch(line -> line.text().startsWith("Current DC: node3"));
+    }
+
     static List<FoundCibs> failures() throws IOException {
         return List.of(withoutQuorum(), withLostGuest(), FoundCibs.lostNode().withNode2Online().withFailed("stop", 0)
                 .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\""));

@@ -193,6 +193,7 @@ public final class ProblemsPanel implements Panel {
     private void judge() {
         if (!check.isStale()) {
             Design design = session.design();
+            check.value().ifPresent(result -> count.set(result.findings().size()));
             check.value().ifPresent(result -> judging.run(() -> Judged.of(design, checker.apply(design), result), this::show));
             check.failure().ifPresent(_ -> say(false));
         }
@@ -211,7 +212,6 @@ public final class ProblemsPanel implements Panel {
         say(false);
         CheckResult result = judged.result();
         empty.setText(result.findings().isEmpty() && result.muted().isEmpty() ? "No findings." : "No findings match the filter.");
-        count.set(result.findings().size());
         filter.show(result);
         foot.show(judged);
         rows.show(judged);
