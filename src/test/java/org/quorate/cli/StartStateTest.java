@@ -63,7 +63,7 @@ class StartStateTest {
         assertThat(whatIf.running().down()).containsExactly("n3");
         assertThat(Placement.estimate(found).nodes()).isNotEmpty().allSatisfy(
                 (instance, node) -> assertThat(node).isEqualTo(Optional.ofNullable(whatIf.running().placement().get(instance))));
-        assertThat(new SvgExporter().export(design, found, ExportOptions.DEFAULT).text()).contains(">down<");
+        assertThat(new SvgExporter().export(design, found, ExportOptions.DEFAULT).text()).contains(">offline<");
         assertThat(ReportText.bytes(review, Path.of("report.html"))).asString().contains("As found: ", "n3 is ");
         assertThat(review.result().findings()).extracting(Finding::id)
                 .isEqualTo(checker.check(design).findings().stream().map(Finding::id).toList());
