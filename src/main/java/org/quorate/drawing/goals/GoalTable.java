@@ -91,9 +91,10 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         Map<FailureKind, String> missing = new EnumMap<>(FailureKind.class);
         for (GoalColumn column : matrix.columns()) {
             List<GoalCell> cells = matrix.cells().stream().filter(cell -> cell.kind() == column.kind()).toList();
-            if (column.failures().isEmpty() && !cells.isEmpty()
-                    && cells.stream().allMatch(cell -> cell.verdict().isEmpty() && cell.isUnanswered())) {
-                missing.put(column.kind(), cells.getFirst().gap().orElseThrow().label());
+            // A service that never runs has a result in each column, which says nothing about the column.
+            Optional<GoalCell> open = cells.stream().filter(GoalCell::isUnanswered).findFirst();
+            if (column.failures().isEmpty() && open.isPresent() && cells.stream().allMatch(cell -> cell.verdict().isEmpty())) {
+                missing.put(column.kind(), open.get().gap().orElseThrow().label());
             }
         }
         return missing;

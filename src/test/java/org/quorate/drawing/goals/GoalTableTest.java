@@ -55,7 +55,8 @@ class GoalTableTest {
 
     @Test
     void columnsWithoutAnyAnswerBecomeOneLine() {
-        Design design = Designs.cluster().hosts(3).fenceEach().resource("web").design();
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("web").resource("off").meta("off", "target-role", "Stopped")
+                .design();
         Facts facts = Facts.of(design.topology());
         GoalTable all = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, FailureKind.SINGLE), facts);
         GoalTable begun = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.HOST)), facts);
