@@ -96,7 +96,7 @@ class ServicesViewTest {
         assertThat(diagram.outline().graph().showing(named("db")).flatMap(diagram::state).orElseThrow().chips())
                 .singleElement().satisfies(chip -> assertThat(chip.node()).contains("n1"));
         assertThat(window.labels("#why .score-node.strong")).containsExactly("n1");
-        assertThat(window.labels("#why .muted")).anyMatch(text -> text.contains("imported"));
+        assertThat(window.labels("#why .muted")).anyMatch(text -> text.startsWith("As found"));
     }
 
     @Test
