@@ -33,9 +33,8 @@ public final class RuntimeNotes {
 
     /// The caution for an export that does not read the cluster; empty if nothing depends on what agents write.
     public static Optional<String> caution(Topology design, ExportOptions options) {
-        return Stream.concat(singlePush(design, options).stream(), lostState(design, options).stream()).reduce((first, second) -> first
-                + " "
-                + second);
+        return Stream.concat(singlePush(design, options).stream(), lostState(design, options).stream())
+                .reduce((first, second) -> first + " " + second);
     }
 
     /// The caution for an export that applies rules together with the resources that write their node attributes.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.MachineRole;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.drop.RoleChange;
@@ -39,14 +40,14 @@ final class RowRoles {
     }
 
     private List<Conversion> conversions(List<MachineEdit.Row> rows) {
-        Inventory inventory = new Inventory(design, facts);
+        Lazy<Inventory> inventory = new Lazy<>(() -> new Inventory(design, facts));
         List<Conversion> conversions = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
             MachineEdit.Row row = rows.get(index);
             if (row.target().isEmpty() || !row.values().containsKey(ROLE)) {
                 continue;
             }
-            Role present = new MachineRow(inventory, kind, row.target().get()).role();
+            Role present = new MachineRow(inventory.get(), kind, row.target().get()).role();
             Optional<MachineRole> wanted = Role.find(row.text(MachineField.ROLE), kind).filter(role -> role != present)
                     .flatMap(Role::ofMachine);
             if (wanted.isPresent() && (present.isFenced() || present.isManaged())) {

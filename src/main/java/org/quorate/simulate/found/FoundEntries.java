@@ -79,9 +79,8 @@ final class FoundEntries {
                 NodeCondition.STANDBY, Kind.STANDBY, NodeCondition.MAINTENANCE, Kind.MAINTENANCE);
         found.nodes().forEach((node, condition) -> {
             if (kinds.containsKey(condition)) {
-                add(kinds.get(condition), found.isUncleanWithoutFencing(node) ? "crm_mon says UNCLEAN, but Pacemaker plans no fencing."
-                        : "",
-                        node);
+                String detail = found.isUncleanWithoutFencing(node) ? "crm_mon says UNCLEAN, but Pacemaker plans no fencing." : "";
+                add(kinds.get(condition), detail, node);
             }
         });
     }

@@ -26,8 +26,6 @@ final class Survivors {
     private final Set<String> promotedOnUnclean = new HashSet<>();
     private final Set<String> remaining = new HashSet<>();
     private final Set<String> intended = new HashSet<>();
-    /// Predictions stop a running resource whose agent would refuse a start, and its dependents. Pacemaker does not plan these stops.
-    private boolean hasRefusedInstance;
 
     /// @param after the placement once the recovery is stable
     Survivors(FoundState found, ReportedStatus status, Assignment after) {
@@ -63,7 +61,6 @@ final class Survivors {
         if (placed.runs() || (cannotStop && placed.before().stream().anyMatch(this::isClean))) {
             remaining.add(found.resource(instance));
         }
-        hasRefusedInstance |= placed.reason().equals(Optional.of(Reason.REFUSED)) && working.containsKey(found.resource(instance));
         if (placed.reason().equals(Optional.of(Reason.TARGET_ROLE))) {
             intended.add(found.resource(instance));
         }
@@ -86,9 +83,6 @@ final class Survivors {
     /// Returns the enabled resources whose last working instances stop, with the nodes of these instances.
     Map<String, List<String>> stopping() {
         Map<String, List<String>> stopping = new LinkedHashMap<>();
-        if (hasRefusedInstance && !stopForQuorum()) {
-            return stopping;
-        }
         working.forEach((resource, nodes) -> {
             if (!remaining.contains(resource) && !intended.contains(resource)) {
                 stopping.put(resource, List.copyOf(nodes));
