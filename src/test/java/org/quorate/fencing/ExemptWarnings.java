@@ -54,8 +54,10 @@ final class ExemptWarnings {
     }
 
     private void exemptHardware() {
-        // A new cluster node can give one rack or host too many votes, and a first switch is a single point of failure.
-        exempt("DOM-01", NO_CASE, CLUSTER_NODE, VM, COPY, "SWITCH");
+        // A new cluster node can give one rack or host too many votes.
+        exempt("DOM-01", NO_CASE, CLUSTER_NODE, VM, COPY);
+        // A first switch is a single point of failure.
+        exempt("DOM-01", "network", "SWITCH");
         // The user has put a cluster node into a VM on the host of another one.
         exempt("DOM-08", NO_CASE, VM);
         // A first switch creates a cluster network. Rules that were skipped then report its single link, and the missing cluster name.
