@@ -13,6 +13,7 @@ import org.quorate.app.settings.Settings;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.WindowIcons;
 import org.quorate.app.widget.control.Typing;
+import org.quorate.app.widget.control.WholeText;
 import org.quorate.model.Names;
 
 /// One window with one design: puts its parts together.
@@ -32,6 +33,7 @@ public final class DesignerWindow {
     public DesignerWindow(Stage stage, Program program) {
         this.stage = stage;
         WindowIcons.on(stage);
+        WholeText.showInTooltips();
         this.program = program;
         parts = WindowParts.of(stage, program, this::welcome, () -> files().keepPortrait());
         work = parts.work();

@@ -25,12 +25,17 @@ public final class Hints {
             @Override
             public void handle(MouseEvent event) {
                 node.removeEventHandler(MouseEvent.MOUSE_ENTERED, this);
-                Tooltip tooltip = new Tooltip(text.get());
-                tooltip.setWrapText(true);
-                tooltip.setMaxWidth(WIDTH);
+                Tooltip tooltip = tooltip(text.get());
                 Tooltip.install(node, tooltip);
                 node.addEventHandler(MouseEvent.MOUSE_ENTERED, _ -> tooltip.setText(text.get()));
             }
         });
+    }
+
+    static Tooltip tooltip(String text) {
+        Tooltip tooltip = new Tooltip(text);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(WIDTH);
+        return tooltip;
     }
 }

@@ -31,6 +31,7 @@ public final class ShortNames {
     /// The same for a label that also shows other texts. Those are cut at their end.
     public static Label in(Label label, Predicate<String> isName, Supplier<Abbreviations> names) {
         InvalidationListener update = _ -> label.setEllipsisString(isName.test(label.getText()) ? ending(label, names) : ELLIPSIS);
+        label.getStyleClass().add(Labels.NAME);
         label.setMinWidth(0);
         label.widthProperty().addListener(update);
         label.textProperty().addListener(update);
