@@ -24,6 +24,7 @@ import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.explain.RootCause;
@@ -183,6 +184,13 @@ final class Res22RunsNowhere implements Rule {
             return about("%s has no eligible node: it is colocated with %s%s, but is allowed only on %s, and %s only on %s."
                     .formatted(resource.name(), needed, by, allowed(facts, resource), needed, allowed(facts, apart.get())), resource,
                     constraints).withCase("no-eligible-node");
+        }
+        Optional<Primitive> disabledMember = facts.resources().find(needed).stream().flatMap(facts.resources()::primitives)
+                .filter(DisabledResources.of(facts)::contains).findFirst();
+        if (idle.roleLacks() && disabledMember.isPresent()) {
+            return about("%s cannot start: it depends on %s%s, whose member %s is disabled."
+                    .formatted(resource.name(), needed, by, disabledMember.get().name()), resource, constraints)
+                    .withCase("dependency").as(Severity.WARNING);
         }
         if (idle.roleLacks() && idle.reason() == Reason.COLOCATION && constraints.isEmpty()) {
             Optional<Problem> torn = torn(facts, resource, needed);

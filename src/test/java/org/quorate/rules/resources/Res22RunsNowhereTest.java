@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Fix;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
@@ -113,6 +115,16 @@ class Res22RunsNowhereTest {
                 <nvpair id="A-t" name="container-attribute-target" value="host"/></meta_attributes></primitive></bundle>
                 <primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2"/>""", """
                 <rsc_colocation id="c" rsc="vip" with-rsc="B" with-rsc-role="Master" score="INFINITY"/>""")).findsNothing();
+    }
+
+    @Test
+    void aDisabledMemberOfAClonedGroupIsTheCauseAndNotTheColocation() {
+        Designs designs = Designs.cluster().nodes(2).fenceEach().resource("dlm").resource("o2cb").meta("o2cb", "target-role", "Stopped")
+                .group("base", "dlm", "o2cb").clone("bases", "base").resource("fs").clone("mounts", "fs")
+                .meta("bases", "interleave", "true").meta("mounts", "interleave", "true").colocation("mounts", "bases", "INFINITY");
+
+        assertThat(rule.check(Facts.of(designs.design().topology()))).noneMatch(problem -> problem.severity().isEmpty())
+                .anyMatch(problem -> problem.caseId().equals(Optional.of("dependency")));
     }
 
     @Test

@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
-import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.text.Names;
 
 final class Rem24GuestCanStart implements Rule {
@@ -32,8 +32,7 @@ final class Rem24GuestCanStart implements Rule {
     }
 
     private static boolean isStopped(Facts facts, Remote remote) {
-        return remote.node().kind() == Node.Kind.GUEST && Stream.of(remote.resource(), facts.resources().outermost(remote.resource()))
-                .anyMatch(resource -> NvSet.text(resource.metaAttributes(), "target-role").filter("Stopped"::equalsIgnoreCase).isPresent());
+        return remote.node().kind() == Node.Kind.GUEST && DisabledResources.of(facts).contains(remote.resource());
     }
 
     private static Optional<Problem> waiting(Facts facts, Remote remote) {
