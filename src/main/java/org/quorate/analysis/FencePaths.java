@@ -183,6 +183,9 @@ public final class FencePaths {
         if (refused.isPresent()) {
             return Verdict.of(Cause.WRONG_VALUE, refused.get());
         }
+        if (device.behaviour().is(AgentTrait.ALWAYS_FAILS)) {
+            return Verdict.of(Cause.WRONG_VALUE, device.name() + " is set to fail");
+        }
         return switch (device.reach(node.name())) {
             case YES -> Verdict.WORKS;
             case NO -> Verdict.of(Cause.NOT_A_TARGET, device.name() + " does not target " + node.name());

@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.simulate.schedule.LiveClusterState;
@@ -38,6 +41,8 @@ public final class FoundState {
     private final Assignment present;
     private final Placement placement;
     private final Map<String, NodeCondition> nodes = new LinkedHashMap<>();
+    private final Lazy<List<BlockedResource>> blocked = new Lazy<>(this::findBlocked);
+    private final Lazy<RecoveryOutlook> outlook = new Lazy<>(this::findOutlook);
     private final Survivors survivors;
     private final List<FoundEntry> entries;
 
@@ -73,9 +78,9 @@ public final class FoundState {
         return cib.isEmpty() ? Optional.empty() : of(Facts.of(topology, Status.of(cib)));
     }
 
-    /// What the CIB says in `have-quorum`. A CIB without it does not report a loss.
+    /// What the CIB says in `have-quorum`. Without it, the votes decide.
     public boolean hasQuorum() {
-        return recovered.reportedQuorum().orElse(true);
+        return recovered.reportedQuorum().orElseGet(() -> QuorumState.asFound(facts, recovered).isQuorate());
     }
 
     /// Cluster, remote and guest nodes. The node inside a bundle's container is listed only if it is unclean.
@@ -103,19 +108,23 @@ public final class FoundState {
 
     /// Has an element for each node of a blocked resource.
     public List<BlockedResource> blocked() {
+        return blocked.get();
+    }
+
+    private List<BlockedResource> findBlocked() {
         List<String> failed = status.blocked();
-        List<BlockedResource> blocked = new ArrayList<>();
+        List<BlockedResource> all = new ArrayList<>();
         recovered.start().assignment().places().forEach((instance, placed) -> {
             if (placed.reason().equals(Optional.of(Reason.UNFENCED)) && isWorkload(instance)) {
-                blocked.add(new BlockedResource(resource(instance), placed.node().orElseThrow(), BlockedResource.Cause.FENCING));
+                all.add(new BlockedResource(resource(instance), placed.node().orElseThrow(), BlockedResource.Cause.FENCING));
             }
         });
         present.nodes().forEach((instance, node) -> {
             if (failed.contains(resource(instance)) && status.state().isBlocked(instance)) {
-                blocked.add(new BlockedResource(resource(instance), node, BlockedResource.Cause.FAILURE));
+                all.add(new BlockedResource(resource(instance), node, BlockedResource.Cause.FAILURE));
             }
         });
-        return blocked.stream().distinct().toList();
+        return all.stream().distinct().toList();
     }
 
     /// The resources that are configured as unmanaged, or run on a node in maintenance.
@@ -183,6 +192,10 @@ public final class FoundState {
 
     /// What Pacemaker achieves from here without an administrator.
     public RecoveryOutlook recovery() {
+        return outlook.get();
+    }
+
+    private RecoveryOutlook findOutlook() {
         return RecoveryOutlook.of(this, present, status.plan(), recovered.start().assignment());
     }
 
@@ -212,8 +225,17 @@ public final class FoundState {
 
     /// Returns the host for the node inside a bundle's container, and any other node itself.
     String host(String node) {
-        return status.problem().container(node).filter(_ -> status.isOfBundle(node)).map(present::place).flatMap(Placed::runsOn)
+        return host(node, present);
+    }
+
+    String host(String node, Assignment assignment) {
+        return status.problem().container(node).filter(_ -> status.isOfBundle(node)).map(assignment::place).flatMap(Placed::runsOn)
                 .orElse(node);
+    }
+
+    boolean isOnlineRemote(String name) {
+        boolean isRemote = facts.nodes().find(name).filter(node -> node.kind() == Node.Kind.REMOTE).isPresent();
+        return isRemote && fencing(name).isEmpty() && status.state().node(name).online();
     }
 
     boolean isConnection(String resource) {

@@ -1,14 +1,20 @@
 package org.quorate.simulate.found;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -16,16 +22,30 @@ import org.quorate.text.Names;
 /// What the pending recovery of a [FoundState] achieves. Fence devices and connections are not listed among the resources.
 ///
 /// @param fenced  the nodes whose fencing can succeed
-/// @param started the resources that start, restart or move
+/// @param actions the resources that run afterwards, by what happens to them
 /// @param stopped the resources that are active now, and run nowhere afterwards
 /// @param blocked the resources that stay [blocked][BlockedResource]
 /// @param waiting the other resources whose start waits for a fencing that fails
 /// @param lastStopped the blocked or waiting resources whose working instances all stop, with the hosts of these instances
 /// @param down    the guest nodes that do not start again after their fencing
-public record RecoveryOutlook(List<String> fenced, List<String> started, List<String> stopped, List<String> blocked, List<String> waiting,
-        Map<String, List<String>> lastStopped, List<String> down) {
+/// @param disconnected the remote nodes that are online now, and whose connection stops
+public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> actions, List<String> stopped, List<String> blocked,
+        List<String> waiting, Map<String, List<String>> lastStopped, List<String> down, List<String> disconnected) {
 
     private static final int NAMED = 3;
+
+    public enum Action {
+        MOVE("moves"),
+        RESTART("restarts"),
+        START("starts"),
+        PROMOTE("promotes");
+
+        private final String verb;
+
+        Action(String verb) {
+            this.verb = verb;
+        }
+    }
 
     /// @param after the placement once the recovery is stable
     static RecoveryOutlook of(FoundState found, Assignment present, Assignment plan, Assignment after) {
@@ -34,10 +54,25 @@ public record RecoveryOutlook(List<String> fenced, List<String> started, List<St
         List<String> active = resources(found, present, Placed::runs);
         List<String> waiting = resources(found, after, Placed::isUndone).stream().filter(name -> !blocked.contains(name)).toList();
         List<String> held = resources(found, after, placed -> placed.stuck() || placed.reason().equals(Optional.of(Reason.HELD)));
-        List<String> planned = resources(found, plan, placed -> placed.starts() || !placed.before().containsAll(placed.runsOn().stream()
-                .toList()));
-        List<String> started = running.stream().filter(name -> planned.contains(name) || !active.contains(name))
-                .filter(name -> !blocked.contains(name) && !waiting.contains(name)).toList();
+        Map<Action, List<String>> actions = new EnumMap<>(Action.class);
+        Map<String, Set<String>> nodesBefore = nodes(found, present, Placed::runs);
+        Map<String, Set<String>> nodesAfter = nodes(found, after, Placed::runs);
+        Map<String, Set<String>> promotedBefore = nodes(found, present, RecoveryOutlook::isPromoted);
+        Map<String, Set<String>> promotedAfter = nodes(found, after, RecoveryOutlook::isPromoted);
+        List<String> starting = resources(found, plan, Placed::starts);
+        for (String name : running) {
+            if (blocked.contains(name) || waiting.contains(name)) {
+                continue;
+            }
+            if (gainsNode(name, nodesBefore, nodesAfter)) {
+                add(actions, gainsNode(name, nodesAfter, nodesBefore) ? Action.MOVE : Action.START, name);
+            } else if (starting.contains(name)) {
+                add(actions, Action.RESTART, name);
+            }
+            if (gainsNode(name, promotedBefore, promotedAfter)) {
+                add(actions, Action.PROMOTE, name);
+            }
+        }
         List<String> stopped = active.stream().filter(name -> !running.contains(name) && !held.contains(name) && !waiting.contains(name)
                 && !blocked.contains(name)).toList();
         List<String> fenced = found.fencing().stream().filter(PendingFencing::canSucceed).map(PendingFencing::node).toList();
@@ -48,7 +83,38 @@ public record RecoveryOutlook(List<String> fenced, List<String> started, List<St
             }
         });
         List<String> down = found.fencing().stream().filter(found.survivors()::staysDown).map(PendingFencing::node).toList();
-        return new RecoveryOutlook(fenced, started, stopped, blocked, waiting, lastStopped, down);
+        List<String> disconnected = present.nodes().keySet().stream()
+                .filter(name -> found.isOnlineRemote(name) && !after.place(name).runs() && !after.place(name).stuck()).toList();
+        return new RecoveryOutlook(fenced, actions, stopped, blocked, waiting, lastStopped, down, disconnected);
+    }
+
+    private static boolean isPromoted(Placed placed) {
+        return placed.runs() && placed.role() == Role.PROMOTED;
+    }
+
+    private static void add(Map<Action, List<String>> actions, Action action, String resource) {
+        actions.computeIfAbsent(action, _ -> new ArrayList<>()).add(resource);
+    }
+
+    private static boolean gainsNode(String resource, Map<String, Set<String>> from, Map<String, Set<String>> to) {
+        return !from.getOrDefault(resource, Set.of()).containsAll(to.getOrDefault(resource, Set.of()));
+    }
+
+    /// Compares by resource and host, because the numbers of instances do not identify them.
+    private static Map<String, Set<String>> nodes(FoundState found, Assignment assignment, Predicate<Placed> which) {
+        Map<String, Set<String>> nodes = new HashMap<>();
+        assignment.places().forEach((instance, placed) -> {
+            if (which.test(placed) && found.isWorkload(instance)) {
+                String host = found.host(placed.node().orElseThrow(), assignment);
+                nodes.computeIfAbsent(found.resource(instance), _ -> new HashSet<>()).add(host);
+            }
+        });
+        return nodes;
+    }
+
+    /// Returns the resources that start or move.
+    public List<String> started() {
+        return Stream.of(Action.MOVE, Action.START).flatMap(action -> actions.getOrDefault(action, List.of()).stream()).toList();
     }
 
     private static List<String> resources(FoundState found, Assignment assignment, Predicate<Placed> which) {
@@ -56,20 +122,21 @@ public record RecoveryOutlook(List<String> fenced, List<String> started, List<St
                 .map(each -> found.resource(each.getKey())).distinct().toList();
     }
 
-    /// `Pacemaker fences node2; starts web. db stays blocked.` Empty if nothing is pending.
+    /// `Pacemaker fences node2; moves web. db stays blocked.` Empty if nothing is pending.
     public Optional<String> text() {
-        List<String> actions = new ArrayList<>();
-        add(actions, "fences %s", fenced);
-        add(actions, "stops %s", stopped);
+        List<String> clauses = new ArrayList<>();
+        add(clauses, "fences %s", fenced);
+        add(clauses, "stops %s", stopped);
         if (!lastStopped.isEmpty()) {
             List<String> hosts = lastStopped.values().stream().flatMap(List::stream).distinct().toList();
-            actions.add("stops %s on %s, which leaves no working instance".formatted(Names.listed(List.copyOf(lastStopped.keySet()), NAMED),
+            clauses.add("stops %s on %s, which leaves no working instance".formatted(Names.listed(List.copyOf(lastStopped.keySet()), NAMED),
                     Names.listed(hosts, NAMED)));
         }
-        add(actions, "starts %s", started);
+        add(clauses, "disconnects %s", disconnected);
+        actions.forEach((action, names) -> add(clauses, action.verb + " %s", names));
         List<String> sentences = new ArrayList<>();
-        if (!actions.isEmpty()) {
-            sentences.add("Pacemaker %s.".formatted(String.join("; ", actions)));
+        if (!clauses.isEmpty()) {
+            sentences.add("Pacemaker %s.".formatted(String.join("; ", clauses)));
         }
         add(sentences, "%s " + Count.form(down.size(), "stays", "stay") + " down.", down);
         String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";

@@ -43,7 +43,8 @@ public final class CrmMon {
 
     /// How a node counts.
     public enum Standing {
-        ONLINE("online"), STANDBY("standby"), MAINTENANCE("maintenance"), OFFLINE("OFFLINE"), UNCLEAN("UNCLEAN (offline)");
+        ONLINE("online"), STANDBY("standby"), MAINTENANCE("maintenance"), OFFLINE("OFFLINE"), UNCLEAN("UNCLEAN (offline)"),
+        UNCLEAN_ONLINE("UNCLEAN (online)");
 
         private final String words;
 
@@ -65,7 +66,7 @@ public final class CrmMon {
     /// What a cluster status says of an instance beyond its role.
     ///
     /// @param nodes all on which it is active
-    public record Reported(boolean failed, boolean blocked, List<String> nodes) {}
+    public record Reported(boolean failed, boolean blocked, boolean ignoresFailure, List<String> nodes) {}
 
     /// How a cluster stands at a moment.
     ///
@@ -98,7 +99,7 @@ public final class CrmMon {
         Map<String, Standing> nodes = new LinkedHashMap<>();
         for (SchedulerNode node : state.problem().nodes) {
             NodeState is = state.node(node.index());
-            nodes.put(node.name(), is.unclean() ? Standing.UNCLEAN : !is.online() ? Standing.OFFLINE
+            nodes.put(node.name(), is.unclean() ? is.online() ? Standing.UNCLEAN_ONLINE : Standing.UNCLEAN : !is.online() ? Standing.OFFLINE
                     : is.standby() ? Standing.STANDBY : is.maintenance() ? Standing.MAINTENANCE : Standing.ONLINE);
         }
         Map<String, Doing> resources = new LinkedHashMap<>();
@@ -122,7 +123,8 @@ public final class CrmMon {
             boolean failed = activity.marks().contains(Activity.Mark.FAILED) || status.failures().stream()
                     .filter(each -> each.isCurrent() && (each.operation().equals("stop") || status.state().node(each.node()).online()))
                     .anyMatch(each -> each.resource().equals(item.base) && nodes.contains(each.node()));
-            reported.put(item.id, new Reported(failed, activity.marks().contains(Activity.Mark.BLOCKED), nodes));
+            reported.put(item.id, new Reported(failed, activity.marks().contains(Activity.Mark.BLOCKED),
+                    activity.marks().contains(Activity.Mark.FAILURE_IGNORED), nodes));
         }
         Present present = present(status.state());
         return new Present(present.quorate(), present.nodes(), present.resources(), reported);
@@ -245,6 +247,9 @@ public final class CrmMon {
             flags.add("maintenance");
         } else {
             unmanaged(item).ifPresent(flags::add);
+        }
+        if (reported(item).filter(Reported::ignoresFailure).isPresent()) {
+            flags.add("failure ignored");
         }
         List<String> several = reported(item).map(Reported::nodes).filter(nodes -> nodes.size() > 1).orElse(List.of());
         return "%s\t(%s):\t %s%s%s%s".formatted(name, agent(item), state(item, doing),

@@ -160,7 +160,10 @@ class LostInstancesTest {
     }
 
     static List<FoundCibs> failures() throws IOException {
-        return List.of(withoutQuorum(), withLostGuest(), FoundCibs.lostNode().withNode2Online().withFailed("stop", 0)
+        FoundCibs ignored = FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000).with("interval=\"10s\"",
+                "interval=\"10s\" on-fail=\"ignore\"");
+        FoundCibs uncleanButOnline = FoundCibs.lostNode().withNode2Online().withFailed("stop", 0);
+        return List.of(ignored, uncleanButOnline, withoutQuorum(), withLostGuest(), FoundCibs.lostNode().withNode2Online().withFailed("stop", 0)
                 .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\""));
     }
 
@@ -172,7 +175,7 @@ class LostInstancesTest {
         ReportedStatus status = StartState.of(cib.facts()).recovery().orElseThrow().status();
 
         List<String> expected = resources(real.output().lines().toList());
-        assertThat(expected).as(real.said()).anyMatch(line -> line.contains("FAILED"));
+        assertThat(expected).as(real.said()).anyMatch(line -> line.contains("FAILED") || line.contains("failure ignored"));
         assertThat(resources(CrmMon.of(status.problem(), CrmMon.present(status)).stream().map(CrmMon.Line::printed).toList()))
                 .containsExactlyElementsOf(expected);
     }

@@ -31,8 +31,42 @@ class PendingRecoveryTest {
     @Test
     void aRecoveryThatCanSucceedIsNotCalledRunning() throws IOException {
         assertThat(text(FoundCibs.lostNode().withDeviceForRemote(), "simulate", "--now"))
-                .contains("Pending: Pacemaker fences node2 and remote1; starts app.", "no service stays stopped", "node3 app")
+                .contains("Pending: Pacemaker fences node2 and remote1; moves app.", "no service stays stopped", "node3 app")
                 .doesNotContain("all services run");
+    }
+
+    @Test
+    void aFailedResourceIsRestartedWhereItRuns() throws IOException {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000);
+
+        assertThat(text(cib, "simulate", "--now")).contains("Pending: Pacemaker restarts app.");
+    }
+
+    @Test
+    void aConnectionThatStopsIsNamed() throws IOException {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().with("</constraints>",
+                "<rsc_location id='ban' rsc='remote1' node='node2' score='-INFINITY'/></constraints>");
+
+        assertThat(text(cib, "simulate", "--now")).contains("Pending: Pacemaker disconnects remote1; moves app.");
+    }
+
+    @Test
+    void theVotesDecideIfTheStatusOmitsQuorum() throws Exception {
+        FoundCibs twoOfThree = FoundCibs.lostNode().with("have-quorum=\"1\"", "");
+        FoundCibs oneOfThree = new FoundCibs(twoOfThree.text().replaceFirst("in_ccm=\"true\"", "in_ccm=\"false\""));
+
+        assertThat(twoOfThree.found().hasQuorum()).isTrue();
+        assertThat(oneOfThree.found().hasQuorum()).isFalse();
+    }
+
+    @Test
+    void aTestDeviceThatIsSetToFailFencesNothing() throws IOException {
+        String failing = "<primitive id='dummy' class='stonith' type='fence_dummy'><instance_attributes id='d'>"
+                + "<nvpair id='d1' name='mode' value='fail'/><nvpair id='d2' name='pcmk_host_list' value='remote1'/>"
+                + "</instance_attributes></primitive></resources>";
+
+        assertThat(text(FoundCibs.lostNode().with("</resources>", failing), "simulate", "--now"))
+                .contains("remote1 is unclean and cannot be fenced.", "dummy is set to fail");
     }
 
     @Test

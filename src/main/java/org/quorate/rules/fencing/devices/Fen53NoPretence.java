@@ -3,7 +3,6 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
@@ -29,14 +28,7 @@ final class Fen53NoPretence implements Rule {
     }
 
     private static Stream<FencingMatrix.Way> reporting(Facts facts, FencingMatrix.ByDevice row) {
-        return row.possible().stream().filter(way -> facts.fencing().onlyReport(way.devices()))
-                .filter(way -> row.dependsOn(Cause.PRETENCE) || !alwaysFails(facts, way));
-    }
-
-    /// Pacemaker continues with the next device or level after a failure.
-    private static boolean alwaysFails(Facts facts, FencingMatrix.Way way) {
-        return way.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
-                .anyMatch(device -> facts.agent(device.primitive()).is(AgentTrait.ALWAYS_FAILS));
+        return row.possible().stream().filter(way -> facts.fencing().onlyReport(way.devices()));
     }
 
     /// Whether the node is fenced properly unless the agent lists it at run time.

@@ -48,9 +48,8 @@ public final class QuorumState {
     private final QuorumOutlook outlook;
     private final OptionalInt tolerated;
 
-    private QuorumState(Facts facts) {
+    private QuorumState(Facts facts, Optional<LiveClusterState> live) {
         this.facts = facts;
-        Optional<LiveClusterState> live = StartState.of(facts).imported();
         Optional<ReportedMembership> membership = facts.observed().filter(status -> live.isPresent() && status instanceof Status)
                 .map(status -> ReportedMembership.of(((Status) status).cib()));
         List<String> all = facts.nodes().clusterNodes().stream().map(Node::name).distinct().toList();
@@ -66,7 +65,12 @@ public final class QuorumState {
     }
 
     public static QuorumState of(Facts facts) {
-        return facts.keep(QuorumState.class, () -> new QuorumState(facts));
+        return facts.keep(QuorumState.class, () -> new QuorumState(facts, StartState.of(facts).imported()));
+    }
+
+    /// The quorum of the design's status, also if predictions use a fresh start.
+    public static QuorumState asFound(Facts facts, LiveClusterState status) {
+        return new QuorumState(facts, Optional.of(status));
     }
 
     public Kind kind() {
