@@ -45,11 +45,14 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         BooleanProperty seen = new SimpleBooleanProperty();
         FindingsVisibility sight = new FindingsVisibility();
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
-        Function<Design, Checker> checker = design -> profiles.inWindow(design, store.path());
+        Function<Design, Checker> checker = design -> {
+            Checker ofProfile = profiles.inWindow(design, store.path());
+            return store.isUnchangedCib(design) ? ofProfile.forCluster() : ofProfile;
+        };
         session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
         Derived<Meaning, CheckResult> check =
                 derived(session, tasks, seen, meaning -> isBlank(meaning.design()) ? new CheckResult(List.of(), List.of(), List.of())
-                        : sight.of(profiles.check(meaning.design(), meaning.facts(), store.path())));
+                        : sight.of(profiles.check(meaning.design(), meaning.facts(), store.path(), store.isUnchangedCib(meaning.design()))));
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 check,
                 derived(session, tasks, seen, meaning -> DesignSteps.of(meaning.design(), meaning.facts())),

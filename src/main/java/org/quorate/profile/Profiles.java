@@ -37,9 +37,15 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
 
     /// Judges a design. A profile that cannot be used is one more finding.
     public CheckResult check(Design design, Facts facts, Optional<Path> file) {
+        return check(design, facts, file, false);
+    }
+
+    /// @param isCluster whether the design stands for the files of a cluster; see [Checker#forCluster]
+    public CheckResult check(Design design, Facts facts, Optional<Path> file, boolean isCluster) {
         try {
             List<String> slips = new ArrayList<>();
-            CheckResult result = tried(checker(design, file, slips::add), design).checkInParallel(design, facts);
+            Checker checker = tried(checker(design, file, slips::add), design);
+            CheckResult result = (isCluster ? checker.forCluster() : checker).checkInParallel(design, facts);
             return withFinding(result, Severity.WARNING, slips);
         } catch (IOException | UnusableFileException | CostlyPatternException wrong) {
             return without(String.valueOf(wrong.getMessage()), design, facts);

@@ -17,6 +17,7 @@ import org.quorate.designfile.OutputFiles;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.profile.Places;
 
@@ -38,6 +39,7 @@ public final class DesignStore {
     /// The last save of a file that this window has created, as long as nobody else has written it.
     private Optional<FileState> created = Optional.empty();
     private Optional<Found> found = Optional.empty();
+    private volatile Optional<Topology> openedCib = Optional.empty();
     private final List<Merge> merges = new ArrayList<>();
     private volatile Optional<Apart> apart = Optional.empty();
     private Optional<FileState> unreadable = Optional.empty();
@@ -89,6 +91,11 @@ public final class DesignStore {
         return found;
     }
 
+    /// Whether a design is still the CIB that was opened. The rules for design files then do not apply, as in `check`.
+    public boolean isUnchangedCib(Design design) {
+        return openedCib.filter(cib -> cib.elements().equals(design.topology().elements())).isPresent();
+    }
+
     /// Remembers a cluster, and how it stood.
     void find(Found cluster) {
         found = Optional.of(found.map(cluster::after).orElse(cluster));
@@ -126,6 +133,7 @@ public final class DesignStore {
         devices = opened.devices();
         session.follow(devices);
         found = opened.found().or(() -> found);
+        openedCib = opened.found().filter(cluster -> path.isEmpty() && cluster.last().hasCib()).map(_ -> opened.design().topology());
         boolean showsStatus = opened.found().isPresent() || session.status().isPresent();
         session.replace(edited, saved, found.filter(_ -> showsStatus).flatMap(Found::status));
         if (!isSameFile) {

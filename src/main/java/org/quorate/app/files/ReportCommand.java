@@ -123,9 +123,7 @@ public final class ReportCommand {
     /// The report names the state of each section, so the state that the window shows does not matter.
     private Review review(Opened reviewed, Optional<Opened> earlier) {
         Design design = reviewed.design();
-        boolean isUnchangedCib = reviewed.path().isEmpty()
-                && earlier.filter(before -> before.status().isPresent() && design.equals(before.design())).isPresent();
-        Checker checker = isUnchangedCib ? checkers.apply(design).forCluster() : checkers.apply(design);
+        Checker checker = checkers.apply(design);
         Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status), checker);
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())

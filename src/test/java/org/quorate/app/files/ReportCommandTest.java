@@ -190,11 +190,15 @@ class ReportCommandTest {
     }
 
     @Test
-    void theReportOnAnUnchangedCibOmitsTheRulesForDesignFiles(TestWindow window) throws Exception {
+    void theWindowAndTheReportOmitTheRulesForDesignFilesUntilACibIsEdited(TestWindow window) throws Exception {
         window.open(Files.copy(Path.of("src/test/resources/runtime/paf-running.xml"), window.home().resolve("cib.xml")));
-        Frames.until(() -> window.finds("OPS-17"));
+        Frames.until(() -> window.store().found().isPresent());
+        window.settle();
 
+        assertThat(window.finds("OPS-17")).isFalse();
         assertThat(report(window, "review.html")).content(StandardCharsets.UTF_8).contains("As found: ").doesNotContain("OPS-17");
+        window.run(Command.INSERT_REMOTE_NODE);
+        Frames.until(() -> window.finds("OPS-17"));
     }
 
     @Test
