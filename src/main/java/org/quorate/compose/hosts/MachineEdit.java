@@ -6,15 +6,18 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.edit.Assumed;
 
 /// The result of writing rows of hosts or VMs to a design.
 ///
 /// @param design the same instance if nothing has changed
-public record MachineEdit(Design design, List<Refused> refused, List<Warning> warnings) {
+/// @param assumed the values that a change of role has filled in
+public record MachineEdit(Design design, List<Refused> refused, List<Warning> warnings, List<Assumed> assumed) {
 
     public MachineEdit {
         refused = List.copyOf(refused);
         warnings = List.copyOf(warnings);
+        assumed = List.copyOf(assumed);
     }
 
     /// The values for one row.

@@ -187,7 +187,7 @@ public final class MachineTable implements DesignTable {
         edit.refused().forEach(
                 each -> rejections.add(rejection(numbers.get(each.row()), each.column(), entered.get(each.row()).values(), each.reason())));
         return new TableEdit<>(edit.design().equals(design) ? this : of(edit.design(), Facts.of(edit.design().topology()), kind),
-                rejections);
+                rejections).assuming(edit.assumed());
     }
 
     private Rejection rejection(int row, MachineColumn column, Map<MachineColumn, String> texts, String reason) {

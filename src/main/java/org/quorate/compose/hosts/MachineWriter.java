@@ -90,7 +90,8 @@ final class MachineWriter {
         for (Map.Entry<Integer, ElementId> link : networks.entrySet()) {
             design = LinkNetworks.assign(design, link.getKey(), link.getValue());
         }
-        return new MachineEdit(design, refused.stream().sorted(Comparator.comparingInt(Refused::row)).toList(), warnings);
+        return new MachineEdit(design, refused.stream().sorted(Comparator.comparingInt(Refused::row)).toList(), warnings,
+                conversions.assumed());
     }
 
     private void writeValues(int index, MachineRow row) {

@@ -14,6 +14,8 @@ import org.quorate.compose.drop.RoleChange;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
 
 /// Converts the nodes and managed VMs of existing rows to another role, as the inspector does. [RoleWriter] gives a first role.
 final class RowRoles {
@@ -24,6 +26,7 @@ final class RowRoles {
     private final Map<Integer, String> refusals = new HashMap<>();
     /// By row. A row that had no machine is known by its new one afterwards.
     private final Map<Integer, ElementId> machines = new HashMap<>();
+    private final List<Assumed> assumed = new ArrayList<>();
     private Design design;
     private Facts facts;
 
@@ -66,7 +69,9 @@ final class RowRoles {
             refusals.put(conversion.row(), verdict.sentence() + ".");
             return;
         }
-        Design converted = verdict.choices().getFirst().edit().apply(withMachine);
+        Edit edit = verdict.choices().getFirst().edit();
+        assumed.addAll(edit.assumed());
+        Design converted = edit.apply(withMachine);
         facts = factsOf(converted);
         design = converted;
         machines.put(conversion.row(), machine.id());
@@ -82,6 +87,10 @@ final class RowRoles {
 
     Facts facts() {
         return facts;
+    }
+
+    List<Assumed> assumed() {
+        return assumed;
     }
 
     /// The machine of a converted row.

@@ -13,19 +13,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.compose.table.Table.Position;
 import org.quorate.compose.table.Table.Value;
+import org.quorate.model.edit.Assumed;
 
 /// The result of entering, pasting or filling values. Valid values are taken even if others are rejected.
 ///
 /// @param changed the cells that got another value, row by row; [Table#with] leaves this to its caller
-public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, Kind kind, List<Position> changed) {
+/// @param assumed the values that the edit fills in by itself
+public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, Kind kind, List<Position> changed, List<Assumed> assumed) {
 
     public TableEdit {
         rejected = List.copyOf(rejected);
         changed = List.copyOf(changed);
+        assumed = List.copyOf(assumed);
     }
 
     public TableEdit(T table, List<Rejection> rejected) {
-        this(table, rejected, Kind.ENTER, List.of());
+        this(table, rejected, Kind.ENTER, List.of(), List.of());
+    }
+
+    public TableEdit<T> assuming(List<Assumed> values) {
+        return new TableEdit<>(table, rejected, kind, changed, values);
     }
 
     public enum Kind {
@@ -183,6 +190,7 @@ public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, K
         return new TableEdit<>(edit.table(), Stream.concat(edit.rejected().stream(), outside).toList(), kind,
                 inside.stream().filter(value -> !refused.contains(value.at())
                         && !value.text().equals(value.at().row() < table.rowCount() ? table.cell(value.at()).text() : "")).map(Value::at)
-                        .toList());
+                        .toList(),
+                edit.assumed());
     }
 }

@@ -140,7 +140,8 @@ public final class VisibleTable implements DesignTable {
                 whole.with(values.stream().map(value -> new Value(inWhole(value.at()).orElseThrow(), value.text())).toList());
         return new TableEdit<>(edit.table(), edit.rejected().stream().map(each -> new Rejection(new Position(
                 each.at().row() < whole.rowCount() ? rows.indexOf(each.at().row()) : rows.size() + each.at().row() - whole.rowCount(),
-                sources.indexOf(each.at().column())), each.text(), each.reason())).toList());
+                sources.indexOf(each.at().column())), each.text(), each.reason())).toList())
+                .assuming(edit.assumed());
     }
 
     @Override

@@ -34,6 +34,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 
 class MachineTableTest {
 
@@ -202,6 +203,11 @@ class MachineTableTest {
         assertThat(named(Primitive.class, "node3").parameter("server")).contains("10.0.0.13");
         assertThat(named(ClusterNode.class, "remote1").addresses()).containsExactly("10.0.0.61", "10.0.1.14");
         assertThat(List.of(text(2, "fencing"), text(3, "fencing"))).containsOnly("3 levels");
+    }
+
+    @Test
+    void aConversionSaysWhatItAssumes() {
+        assertThat(TableEdit.enter(table, at(3, "role"), "Cluster node").assumed()).extracting(Assumed::what).contains("hypervisor");
     }
 
     @Test

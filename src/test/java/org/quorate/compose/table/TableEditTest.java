@@ -68,7 +68,7 @@ class TableEditTest {
     @Test
     void pastingACopyChangesNothingAndOneValueFillsTheRange() {
         assertThat(TableEdit.paste(sheet, ALL, TableEdit.copy(sheet, ALL)))
-                .isEqualTo(new TableEdit<>(sheet, List.of(), TableEdit.Kind.PASTE, List.of()));
+                .isEqualTo(new TableEdit<>(sheet, List.of(), TableEdit.Kind.PASTE, List.of(), List.of()));
         assertThat(values(TableEdit.paste(sheet, range(2, 2, 1, 1), "x\n"))).endsWith("\nx\tx\nx\tx");
     }
 
