@@ -19,6 +19,7 @@ public final class ScriptedDialogs implements Dialogs {
     private Optional<Path> opened = Optional.empty();
     private String proposed = "";
     private boolean agrees;
+    private Optional<Dialogs> real = Optional.empty();
     private Consumer<Region> filling = _ -> { };
 
     /// What was asked, the oldest first.
@@ -31,6 +32,7 @@ public final class ScriptedDialogs implements Dialogs {
         asked.clear();
         answers.clear();
         agrees = false;
+        real = Optional.empty();
         file = Optional.empty();
         opened = Optional.empty();
         filling = _ -> { };
@@ -43,6 +45,11 @@ public final class ScriptedDialogs implements Dialogs {
     /// Takes the default answer to every question, instead of cancelling.
     public void willAgree() {
         agrees = true;
+    }
+
+    /// Lets real dialogs ask the questions. The choice of files stays scripted, because the desktop provides it.
+    public void willShow(Dialogs dialogs) {
+        real = Optional.of(dialogs);
     }
 
     public void willChoose(Path path) {
@@ -62,19 +69,22 @@ public final class ScriptedDialogs implements Dialogs {
     @Override
     public String choose(String heading, String text, List<String> verbs) {
         asked.add(heading + "\n" + text);
+        if (real.isPresent()) {
+            return real.get().choose(heading, text, verbs);
+        }
         return !answers.isEmpty() ? answers.removeFirst() : agrees ? verbs.getFirst() : verbs.getLast();
     }
 
     @Override
     public String choose(String heading, Region content, List<String> verbs) {
         filling.accept(content);
-        return choose(heading, "", verbs);
+        return real.isPresent() ? real.get().choose(heading, content, verbs) : choose(heading, "", verbs);
     }
 
     @Override
     public Optional<String> ask(String heading, String label, String verb) {
         asked.add(heading);
-        return Optional.ofNullable(answers.pollFirst());
+        return real.isPresent() ? real.get().ask(heading, label, verb) : Optional.ofNullable(answers.pollFirst());
     }
 
     @Override

@@ -280,6 +280,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         return window.parts();
     }
 
+    DesignerWindow designer() {
+        return window;
+    }
+
     /// Another window of the program, for a file that is given at the start. On the JavaFX thread.
     DesignerWindow startWith(Stage other, Path file) {
         return startWith(other, file, program.dialogs());

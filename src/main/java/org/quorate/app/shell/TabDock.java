@@ -149,6 +149,7 @@ final class TabDock extends VBox {
         ToggleButton tab = new ToggleButton(panel.title());
         tab.getStyleClass().setAll("dock-tab");
         tab.setId("tab-" + panel.id());
+        tab.setUserData(panel);
         tab.setMinWidth(Region.USE_PREF_SIZE);
         tab.setAccessibleRole(AccessibleRole.TAB_ITEM);
         tab.setOnAction(event -> open(panel));

@@ -67,7 +67,7 @@ public final class CutText {
         });
     }
 
-    static Window frontmost(Window window) {
+    public static Window frontmost(Window window) {
         List<Window> open = Window.getWindows().stream().filter(each -> !(each instanceof Tooltip)).toList();
         return open.contains(window) ? open.getLast() : window;
     }
