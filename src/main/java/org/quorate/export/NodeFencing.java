@@ -11,11 +11,10 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
-import org.quorate.model.Topology;
 import org.quorate.text.Names;
 
 /// Finds the fence devices and fencing levels of the nodes in a partial export.
-public final class NodeFencing {
+final class NodeFencing {
     private NodeFencing() {
     }
 
@@ -32,11 +31,7 @@ public final class NodeFencing {
     }
 
     /// A warning for each selected node that the selection does not bring the fencing for.
-    public static List<LeftOut> missing(Topology topology, Collection<ElementId> selected) {
-        if (selected.isEmpty()) {
-            return List.of();
-        }
-        Facts facts = Facts.of(topology);
+    static List<LeftOut> missing(Facts facts, Collection<ElementId> selected) {
         return facts.nodes().all().stream().filter(node -> selected.contains(node.element()))
                 .flatMap(node -> warning(facts, node, selected).map(text -> LeftOut.of(node.element(), text)).stream()).toList();
     }

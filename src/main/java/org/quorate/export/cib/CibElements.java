@@ -12,7 +12,6 @@ import org.quorate.cib.XmlElement;
 import org.quorate.cib.outline.CibOutline;
 import org.quorate.cib.upgrade.Upgrade;
 import org.quorate.export.ExportOptions;
-import org.quorate.export.NodeFencing;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -50,7 +49,7 @@ public record CibElements(XmlElement root, List<LeftOut> leftOut, Function<XmlEl
         boolean whole = options.section().isEmpty() && options.select().isEmpty();
         XmlElement root = whole ? schema.around(configuration) : options.section().isPresent() && !configuration.children().isEmpty()
                 ? configuration.children().getFirst() : configuration;
-        List<LeftOut> leftOut = new ArrayList<>(NodeFencing.missing(design.topology(), options.select()));
+        List<LeftOut> leftOut = new ArrayList<>();
         leftOut.addAll(outline.leftOut());
         upgrade.changes().forEach(change -> leftOut.add(told(outline, change)));
         if (whole) {

@@ -11,6 +11,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.InitialDefaults;
+import org.quorate.export.SelectionGaps;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
@@ -57,7 +58,7 @@ public final class CibExporter implements Exporter {
                 .collect(Collectors.toSet());
         options.select().stream().filter(id -> !written.contains(id) && !machines.contains(id))
                 .forEach(id -> leftOut.add(notWritten(design, id)));
-        leftOut.addAll(OmittedServices.of(design.topology(), options.select(), written));
+        leftOut.addAll(SelectionGaps.of(design.topology(), options.select(), written));
         ExportResult result = new ExportResult(text, leftOut, origins);
         return (options.isPartial() ? Fragment.withInstructions(result, cib, design, options) : result)
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());

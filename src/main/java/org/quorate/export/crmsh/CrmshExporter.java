@@ -15,6 +15,7 @@ import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.Exporter;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.Prerequisites;
+import org.quorate.export.SelectionGaps;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
@@ -63,6 +64,7 @@ public final class CrmshExporter implements Exporter {
         Design deployed = InitialDefaults.addedTo(design, options);
         CibElements cib = CibElements.of(InitialDefaults.areReplaced(design, options) ? replacingInitialSet(deployed) : deployed, options);
         List<LeftOut> leftOut = new ArrayList<>(cib.leftOut());
+        leftOut.addAll(SelectionGaps.of(design.topology(), options.select(), cib.objects()));
         Text text = new Text(new ArrayList<>(), new ArrayList<>());
         Set<String> missing = new HashSet<>();
         sections(cib.root()).forEach(section -> {

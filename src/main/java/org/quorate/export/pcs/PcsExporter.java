@@ -3,14 +3,15 @@ package org.quorate.export.pcs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.UnknownPlatform;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.InitialDefaults;
-import org.quorate.export.NodeFencing;
 import org.quorate.export.RuntimeNotes;
+import org.quorate.export.SelectionGaps;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.Adapted;
@@ -45,8 +46,8 @@ public final class PcsExporter implements Exporter {
         Adapted adapted = Adapted.of(InitialDefaults.addedTo(design, options), options.target());
         PcsVersion version = adapted.version();
         Topology exported = RunTime.without(adapted.design().topology());
-        PcsPlan plan = plan(adapted.design(), version,
-                Stream.concat(NodeFencing.missing(design.topology(), options.select()).stream(), adapted.leftOut().stream()).toList());
+        List<LeftOut> gaps = SelectionGaps.of(design.topology(), options.select(), Set.copyOf(options.select()));
+        PcsPlan plan = plan(adapted.design(), version, Stream.concat(gaps.stream(), adapted.leftOut().stream()).toList());
         boolean embedsCib = embedsCib(options);
         if (options.isPartial()) {
             return new Excerpt(plan, version, options).render(exported, InitialDefaults.areReplaced(design, options));
