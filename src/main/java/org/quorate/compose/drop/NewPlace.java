@@ -13,6 +13,7 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.StorageCables;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -163,9 +164,12 @@ final class NewPlace {
             return Verdict.refused("Shared storage must be in a rack or a site");
         }
         String name = fresh.next(names(SharedStorage.class), "san-1");
-        return Verdict.of(Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place),
-                List.of(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id), Optional.of("iSCSI"), List.of(),
-                        List.of(), List.of()))));
+        SharedStorage storage = StorageCables.addedTo(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id),
+                Optional.of("iSCSI"), List.of(), List.of(), List.of()), draft.design());
+        Offer offer = Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place), List.of(storage));
+        List<String> networks =
+                storage.ports().stream().flatMap(port -> draft.topology().find(port.network()).stream()).map(Element::name).distinct().toList();
+        return Verdict.of(networks.isEmpty() ? offer : offer.assuming(List.of(new Assumed("storage network", Names.listed(networks)))));
     }
 
     /// Its algorithm is `ffsplit`, which gives a vote to one half of an even cluster, where that is even; otherwise `lms`.
