@@ -7,10 +7,12 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.Facts;
 import org.quorate.app.panel.inspector.editor.Codec;
 import org.quorate.app.panel.inspector.editor.Controls;
 import org.quorate.app.panel.inspector.editor.Editors;
@@ -24,11 +26,13 @@ import org.quorate.app.panel.inspector.editor.TextEditor;
 import org.quorate.app.panel.inspector.parameter.CorosyncOptions;
 import org.quorate.app.panel.inspector.parameter.KnownOptions;
 import org.quorate.app.panel.inspector.parameter.KnownParameters;
+import org.quorate.compose.drop.FirstDistribution;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
+import org.quorate.model.Distribution;
 import org.quorate.model.Element;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
@@ -77,13 +81,19 @@ final class DesignForms {
         return Form.of(Info.class,
                 Field.of("title", "Title", TextEditor.words("none")),
                 Field.of("pacemaker", "Pacemaker version", TextEditor.derived(
-                        facts -> versionPrompt(facts.software(), facts.software().pacemakerLabel()), "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
+                        facts -> versionPrompt(facts, facts.software().pacemakerLabel(), usual -> Optional.of(usual.pacemaker())),
+                        "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
                 Field.of("pcs", "pcs version", TextEditor.derived(
-                        facts -> versionPrompt(facts.software(), facts.software().pcs()), "0.10", "0.11", "0.12")));
+                        facts -> versionPrompt(facts, facts.software().pcs(), Distribution::pcs), "0.10", "0.11", "0.12")));
     }
 
-    /// Findings call a version unknown if nothing in the design implies it.
-    private static String versionPrompt(ClusterSoftware software, String version) {
+    /// Findings call a version unknown if nothing in the design implies it. An empty design shows the version that its first node brings.
+    private static String versionPrompt(Facts facts, String version, Function<Distribution, Optional<String>> packaged) {
+        Optional<String> expected = FirstDistribution.expected(facts.topology()).flatMap(packaged);
+        if (expected.isPresent() && facts.topology().all(Resource.class).findAny().isEmpty()) {
+            return expected.get() + " (default)";
+        }
+        ClusterSoftware software = facts.software();
         return software.pacemakerLabel().equals(software.pacemaker().toString()) ? version + " (derived)" : "unknown, using " + version;
     }
 
