@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.UncabledQnetd;
@@ -20,7 +21,9 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
+import org.quorate.model.NvSet;
 import org.quorate.model.PlaceTree;
+import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -120,7 +123,18 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
                     "The design specifies no address for " + Names.listed(names, MOST_NAMES) + ".")
                     .withBrief(lacking.size() + " missing");
         }
+        List<String> floating = facts.topology().all(Primitive.class).filter(each -> lacksAddress(each, facts)).map(Primitive::name).toList();
+        if (!floating.isEmpty()) {
+            return StepState.of(Mark.OPEN, "missing for " + (floating.size() == 1 ? floating.getFirst() : floating.size() + " resources"),
+                    CheckedSteps.FINDINGS, "The design specifies no address for " + Names.listed(floating, MOST_NAMES) + ".")
+                    .withBrief(floating.size() + " missing");
+        }
         return facts.origins().cib() ? StepState.of(Mark.DONE, "complete", table, "Every node has its addresses.")
                 : StepState.of(Mark.OPEN, "unknown", table, "The remote nodes and guest nodes are unknown without the CIB.");
+    }
+
+    private static boolean lacksAddress(Primitive resource, Facts facts) {
+        return facts.agents().describe(resource.agent()).parameterOwning(Asset.ADDRESS)
+                .filter(parameter -> !NvSet.names(resource.instanceAttributes(), parameter)).isPresent();
     }
 }

@@ -72,6 +72,14 @@ class StepsTest {
     }
 
     @Test
+    void addressesAreOpenWhileAFloatingAddressLacksItsValue() {
+        StepState addresses = steps(Designs.cluster().nodes(3).links(1).resource("vip", "ocf:heartbeat:IPaddr2").design()).addresses();
+
+        assertThat(addresses.mark()).isEqualTo(Mark.OPEN);
+        assertThat(addresses.words()).isEqualTo("missing for vip");
+    }
+
+    @Test
     void assigningAddressesCompletesTheirStep() {
         Design design = Designs.cluster().nodes(3).change(ClusterNode.class, "node2", node -> node.withAddresses(List.of()))
                 .design();
