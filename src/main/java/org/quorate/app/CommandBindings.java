@@ -143,12 +143,29 @@ final class CommandBindings {
     }
 
     private void bindOutput() {
+        actions.bind(Command.EXPORT, () -> {
+            area.panels().preview().endSelectionExport();
+            openExport();
+        });
+        bindSelectionExport(Command.EXPORT_SELECTION_PCS, Formats.PCS_SCRIPT);
+        bindSelectionExport(Command.EXPORT_SELECTION_CIB, Formats.CIB);
         parts.reports().bind(actions);
         Presentation presentation = parts.modes().presentation();
         PictureCommands.Shown shown = new PictureCommands.Shown(() -> area.views().shown().picture(), area.canvas().model()::overlay,
                 parts.modes()::findings, presentation);
         new PictureCommands(work.session(), work.selection(), work.store(), shown, work.tasks(), dialogs, notices).bind(actions);
         actions.bind(Command.PRINT, () -> area.views().shown().print(dialogs, titleBlock(work.session().design(), work.store().text())));
+    }
+
+    private void bindSelectionExport(Command command, String format) {
+        actions.bind(command, Handler.when(() -> !work.selection().isEmpty() && actions.get(Command.EXPORT).enabledProperty().get(), () -> {
+            area.panels().preview().exportSelection(format);
+            openExport();
+        }));
+    }
+
+    private void openExport() {
+        parts.modes().openPanel(area.panels().preview());
     }
 
     private void bindModes() {

@@ -16,6 +16,9 @@ import org.quorate.export.formats.Exporters;
 /// The formats that the preview offers.
 final class Formats {
 
+    static final String PCS_SCRIPT = "commands";
+    static final String CIB = "cib";
+
     private static final List<String> PCS = List.of("pcs-0.10", "pcs-0.11", "pcs-0.12");
     private static final List<String> PACEMAKER = List.of("pacemaker-2.0", "pacemaker-2.1", "pacemaker-3.0");
 
@@ -28,10 +31,10 @@ final class Formats {
         List<Style> scripts = List.of(Style.PLAIN, Style.GUARDED, Style.GUARDED_FROM_CIB);
         List<Style> changes = List.of(Style.CHANGES_SINCE_IMPORT, Style.CHANGES);
         return List.of(
-                new Format("commands", "pcs script", pcs, PCS, scripts, ".sh", Highlight.SHELL, DESIGN_OR_SELECTION),
+                new Format(PCS_SCRIPT, "pcs script", pcs, PCS, scripts, ".sh", Highlight.SHELL, DESIGN_OR_SELECTION),
+                new Format(CIB, "CIB", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, DESIGN_OR_SELECTION),
                 new Format("changes", "Change script", pcs, PCS, changes, ".sh", Highlight.SHELL, DESIGN),
                 whole("deployment", "Deployment folder", new DeploymentExporter(store::text), "", Highlight.SHELL),
-                new Format("cib", "CIB", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, DESIGN_OR_SELECTION),
                 whole("corosync", "corosync.conf", exporter("corosync"), ".conf", Highlight.COROSYNC),
                 new Format("crmsh", "crmsh", exporter("crmsh"), PACEMAKER, List.of(), ".crm", Highlight.SHELL, DESIGN_OR_SELECTION),
                 new Format("ansible", "Ansible", exporter("ansible"), PCS, List.of(), ".yml", Highlight.YAML, DESIGN),

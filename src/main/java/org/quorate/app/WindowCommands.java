@@ -35,7 +35,7 @@ final class WindowCommands {
     /// @param open shows a panel and gives it the keyboard
     void bind(WindowFrame frame, Consumer<Panel> open, Panels panels, Notices notices) {
         Map<Command, Panel> byCommand = new EnumMap<>(Map.of(Command.PANEL_PALETTE, panels.palette(), Command.PANEL_OUTLINE, panels.outline(),
-                Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(), Command.EXPORT, panels.preview(),
+                Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(),
                 Command.PANEL_FENCING, panels.fencing(), Command.PANEL_QUORUM, panels.quorum(), Command.PANEL_HISTORY, panels.history()));
         byCommand.putAll(Map.of(Command.PANEL_STATUS, panels.status(), Command.PANEL_STACK, panels.stack()));
         byCommand.forEach((command, panel) -> actions.bind(command, () -> open.accept(panel)));

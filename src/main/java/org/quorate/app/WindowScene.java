@@ -35,7 +35,7 @@ import org.quorate.platform.OperatingSystem;
 final class WindowScene {
 
     private static final List<List<Command>> OUTLINE_MENU = List.of(List.of(Command.RENAME),
-            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.GROUP_SELECTED, Command.TAG_SELECTED),
+            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.GROUP_SELECTED, Command.TAG_SELECTED), Menus.EXPORTS,
             List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE));
 
     private WindowScene() {

@@ -90,8 +90,8 @@ final class WorkArea {
             } else if (left.equals(goals)) {
                 frame.foldLower(wasLowerFolded);
             }
-            folded.put(left, frame.sideFoldedProperty().get());
-            frame.foldSide(folded.getOrDefault(entered, true));
+            folded.put(left, frame.isSideFoldedByChoice());
+            frame.restoreSide(folded.getOrDefault(entered, true));
         });
     }
 

@@ -41,7 +41,7 @@ class BlankCanvasTest {
     private static final double WIDTH = 1366;
     private static final double HEIGHT = 700;
     private static final int MOST_ACTIONS = 15;
-    private static final int MOST_ACTIONS_TO_EXPORT = 45;
+    private static final int MOST_ACTIONS_TO_EXPORT = 44;
 
     private TestWindow window;
     private CanvasView canvas;
@@ -117,7 +117,7 @@ class BlankCanvasTest {
             user.select("imapvm");
             user.press("Shortcut+Shift+E");
             user.clickAndName("Save…", "mailhub.sh");
-            user.chooseFromList("export-format", "CIB");
+            user.click("CIB");
             user.clickOn("export-part");
             user.clickAndName("Save…", "imapvm.xml");
 

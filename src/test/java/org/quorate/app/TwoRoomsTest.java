@@ -228,7 +228,7 @@ class TwoRoomsTest {
         user.press("Shortcut+Shift+E");
         user.chooseFromList("export-style", "Guarded, with a plan");
         user.clickAndName("Save…", "rooms.sh");
-        user.chooseFromList("export-format", "CIB");
+        user.click("CIB");
         user.clickOn("export-part");
         user.clickAndName("Save…", "remotes.xml");
     }

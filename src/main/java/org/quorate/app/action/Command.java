@@ -35,6 +35,8 @@ public enum Command {
     SAVE_COPY(FILE, NONE, "Save a copy…", ""),
     RELOAD(FILE, NONE, "Reload from disk", "mdi2r-reload"),
     EXPORT(FILE, NONE, "Export", "mdi2e-export", "Shortcut+Shift+E", "Shortcut+Shift+5"),
+    EXPORT_SELECTION_PCS(FILE, NONE, "Export selection as pcs script", "mdi2c-console"),
+    EXPORT_SELECTION_CIB(FILE, NONE, "Export selection as CIB", "mdi2x-xml"),
     EXPORT_PICTURE(FILE, NONE, "Export picture…", "mdi2i-image-outline"),
     PRINT(FILE, NONE, "Print…", "mdi2p-printer-outline", "Shortcut+P"),
     PROPERTIES(FILE, NONE, "Design properties", "mdi2t-tune"),

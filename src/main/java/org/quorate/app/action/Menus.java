@@ -24,6 +24,9 @@ import org.quorate.platform.OperatingSystem;
 /// Makes menus out of actions.
 public final class Menus {
 
+    /// The section of each context menu that exports its objects.
+    public static final List<Command> EXPORTS = List.of(Command.EXPORT_SELECTION_PCS, Command.EXPORT_SELECTION_CIB);
+
     private final Actions actions;
     private final Map<Command, List<Menu>> following = new EnumMap<>(Command.class);
 

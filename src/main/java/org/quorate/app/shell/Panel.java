@@ -28,6 +28,11 @@ public interface Panel {
         return Optional.empty();
     }
 
+    /// Whether it needs more width than the other panels at the right.
+    default boolean isWide() {
+        return false;
+    }
+
     /// Takes the keyboard focus.
     default void takeFocus() {
         content().requestFocus();

@@ -37,6 +37,10 @@ public final class WindowFrame extends BorderPane {
     private static final double NARROW_SIDE = 180;
     private static final double RIGHT = 376;
     private static final double NARROW_RIGHT = 328;
+    /// fits a script of 80 columns, and its controls in two rows
+    private static final double WIDE_RIGHT = 676;
+    /// Beside a wide panel, the side bar folds if the canvas would be narrower than this.
+    private static final double ROOMY_CANVAS = 640;
 
     private final SideBar side;
     private final TabDock lower;
@@ -53,6 +57,11 @@ public final class WindowFrame extends BorderPane {
     /// the height of the lower panels after and before they have asked for room
     private double grown;
     private double ungrown;
+    /// whether the panel at the right is a wide one, and the width that the other kind of panel had last
+    private boolean isWide;
+    private double otherWidth = WIDE_RIGHT;
+    /// whether the side bar is folded only to make room for a wide panel
+    private boolean sideYields;
 
     /// @param sidePanels  those at the left
     /// @param lowerPanels those below the canvas
@@ -75,19 +84,26 @@ public final class WindowFrame extends BorderPane {
         sideLine.sizeProperty().subscribe(size -> sizeSide());
         side.foldedProperty().subscribe(folded -> sizeSide());
         side.foldedProperty().subscribe((_, folded) -> {
+            sideYields = false;
             if (folded && getScene() != null && isWithin(getScene().getFocusOwner(), side)) {
                 canvas.requestFocus();
             }
         });
         lowerLine.sizeProperty().subscribe(size -> sizeLower());
         lower.foldedProperty().subscribe(folded -> sizeLower());
-        rightLine.sizeProperty().subscribe(width -> fix(right, width.doubleValue(), Side.RIGHT));
+        rightLine.sizeProperty().subscribe(_ -> sizeRight());
+        right.shownProperty().subscribe((_, panel) -> followRight(panel));
         // without what stands beside them all
         pages.widthProperty().subscribe((before, now) -> crossing(before, now, FOLD_SIDE_BELOW, side::setFolded));
         pages.widthProperty().subscribe((before, now) -> crossing(before, now, NARROW_BELOW, narrow -> {
             sideLine.set(narrow ? NARROW_SIDE : SIDE);
-            rightLine.set(narrow ? NARROW_RIGHT : RIGHT);
+            if (isWide) {
+                otherWidth = narrow ? NARROW_RIGHT : RIGHT;
+            } else {
+                rightLine.set(narrow ? NARROW_RIGHT : RIGHT);
+            }
         }));
+        pages.widthProperty().subscribe((_, _) -> shareWidth());
         heightProperty().subscribe((before, now) -> crossing(before, now, FOLD_LOWER_BELOW, lower::setFolded));
     }
 
@@ -144,7 +160,19 @@ public final class WindowFrame extends BorderPane {
 
     /// Folds the panels at the left to their icons, or unfolds them.
     public void foldSide(boolean fold) {
+        sideYields = false;
         side.setFolded(fold);
+    }
+
+    /// Whether the panels at the left are folded for another reason than a wide panel at the right.
+    public boolean isSideFoldedByChoice() {
+        return side.foldedProperty().get() && !sideYields;
+    }
+
+    /// Returns to an earlier [choice][#isSideFoldedByChoice], as far as the panel at the right leaves room.
+    public void restoreSide(boolean fold) {
+        foldSide(fold);
+        shareWidth();
     }
 
     /// Folds the panels at the right to their icons, or unfolds them.
@@ -154,7 +182,10 @@ public final class WindowFrame extends BorderPane {
         }
         rightRail.setVisible(fold);
         rightLine.setVisible(!fold);
-        right.setVisible(!fold);
+        if (right.isVisible() == fold) {
+            right.setVisible(!fold);
+            shareWidth();
+        }
     }
 
     public void foldLower(boolean fold) {
@@ -191,9 +222,34 @@ public final class WindowFrame extends BorderPane {
 
     /// Switches the panels at the right between their usual width and all that the canvas can spare.
     private void widenRight() {
-        double usual = pages.getWidth() < NARROW_BELOW ? NARROW_RIGHT : RIGHT;
+        double usual = isWide ? WIDE_RIGHT : pages.getWidth() < NARROW_BELOW ? NARROW_RIGHT : RIGHT;
         double spare = pages.getWidth() - side.getWidth() - LEAST_CANVAS;
         rightLine.set(rightLine.sizeProperty().get() == usual ? Math.max(usual, spare) : usual);
+    }
+
+    /// Wide panels and the others each keep their own width.
+    private void followRight(Panel shown) {
+        if (shown.isWide() != isWide) {
+            isWide = shown.isWide();
+            double former = rightLine.sizeProperty().get();
+            rightLine.set(otherWidth);
+            otherWidth = former;
+            shareWidth();
+        }
+    }
+
+    /// Folds the side bar while a wide panel needs its room.
+    private void shareWidth() {
+        double canvasWidth = pages.getWidth() - sideLine.sizeProperty().get() - rightLine.sizeProperty().get();
+        boolean needsRoom = isWide && right.isVisible() && canvasWidth < ROOMY_CANVAS;
+        if (needsRoom && !side.foldedProperty().get()) {
+            side.setFolded(true);
+            sideYields = true;
+        } else if (!needsRoom && sideYields) {
+            side.setFolded(pages.getWidth() < FOLD_SIDE_BELOW);
+            sideYields = false;
+        }
+        sizeRight();
     }
 
     /// Keeps the notes in the bar below a diagram, or else at the foot of the frame.
@@ -337,6 +393,14 @@ public final class WindowFrame extends BorderPane {
         sideLine.setVisible(!folded);
         sideLine.setManaged(!folded);
         fix(side, folded ? SideBar.RAIL : sideLine.sizeProperty().get(), Side.LEFT);
+        sizeRight();
+    }
+
+    /// A wide panel leaves the canvas its least width.
+    private void sizeRight() {
+        double wanted = rightLine.sizeProperty().get();
+        double spare = Math.max(NARROW_RIGHT, pages.getWidth() - side.getPrefWidth() - LEAST_CANVAS);
+        fix(right, isWide ? Math.min(wanted, spare) : wanted, Side.RIGHT);
     }
 
     private void sizeLower() {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.quorate.diff.Comparison;
 import org.quorate.drawing.state.Difference;
 import org.quorate.export.ExportResult;
@@ -50,12 +49,6 @@ final class ChangeLines {
             }
         }
         return new ExportResult(commands, script.leftOut(), origins);
-    }
-
-    /// The first command, counted from 0: what stands before it is said above the script.
-    static int first(String script) {
-        List<String> lines = script.lines().toList();
-        return IntStream.range(0, lines.size()).filter(i -> sign(lines.get(i)).isPresent()).findFirst().orElse(0);
     }
 
     /// What a line does to the cluster; empty for what is no command.

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -18,6 +19,7 @@ import javafx.scene.layout.VBox;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.panel.preview.FirstCommand;
 import org.quorate.app.panel.preview.Highlight;
 import org.quorate.app.panel.preview.PreviewPanel;
 import org.quorate.app.panel.preview.ScriptView;
@@ -50,6 +52,7 @@ final class ScriptPane extends VBox {
     private final Label stops = state("compare-interruptions", "mdi2r-restart", "incomplete");
     private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
     private final Button write = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
+    private final CheckBox clearing = new CheckBox("Clear settings of operators");
     private final VBox body = new VBox(stops, unsafe, wrong, kept, hands);
     private final BooleanProperty open = new SimpleBooleanProperty();
     private Optional<Compared> shown = Optional.empty();
@@ -62,10 +65,14 @@ final class ScriptPane extends VBox {
         this.choose = choose;
         write.getStyleClass().add("accent");
         write.setId("compare-save");
+        clearing.setId("compare-clear-settings");
+        clearing.setTooltip(new Tooltip("End the cluster's maintenance, standby, bans and moves, and enable and manage its resources"));
+        clearing.setVisible(false);
+        clearing.managedProperty().bind(clearing.visibleProperty());
         Button title = Buttons.of("Change script", () -> open.set(!open.get()));
         title.setId("compare-script-fold");
         title.getStyleClass().addAll("flat", "pane-title");
-        HBox head = new HBox(title, new Spacer(), copy, write);
+        HBox head = new HBox(title, new Spacer(), clearing, copy, write);
         head.getStyleClass().add("compare-script-head");
         getChildren().addAll(head, body);
         getStyleClass().add("compare-script-pane");
@@ -84,6 +91,11 @@ final class ScriptPane extends VBox {
 
     BooleanProperty openProperty() {
         return open;
+    }
+
+    /// The window's form of `--clear-operator-settings`.
+    CheckBox clearing() {
+        return clearing;
     }
 
     private ScriptView script() {
@@ -114,7 +126,7 @@ final class ScriptPane extends VBox {
     void show(Compared compared) {
         boolean fresh = !compared.shown().text().equals(script().getText());
         shown = Optional.of(compared);
-        script().show(compared.shown(), Highlight.SHELL);
+        script().show(compared.shown(), Highlight.SHELL, FirstCommand.in(compared.shown().text()));
         if (fresh) {
             scrollToChanges(compared);
         }
@@ -127,12 +139,13 @@ final class ScriptPane extends VBox {
         List<OperatorSetting> settings = compared.comparison().keptSettings();
         tell(kept, "Settings of operators that are kept: ", settings.stream().map(OperatorSetting::description).toList(),
                 settings.stream().map(OperatorSetting::line).toList());
+        clearing.setVisible(!settings.isEmpty() || clearing.isSelected());
         copy.setDisable(compared.script().text().isEmpty());
         write.setDisable(compared.script().text().isEmpty());
     }
 
     private void scrollToChanges(Compared compared) {
-        script().scroll(ChangeLines.first(compared.shown().text()) - 2);
+        script().scroll(FirstCommand.in(compared.shown().text()) - 2);
     }
 
     /// @param all what the tooltip says

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
@@ -37,9 +38,12 @@ final class ExportChoices extends FlowPane {
     private final CheckBox part = new CheckBox("Selection only");
     private final ObjectProperty<ExportRequest> request = new SimpleObjectProperty<>();
     private boolean isListing;
+    /// whether a command has turned on "Selection only", and not the user
+    private boolean isPartByCommand;
 
     ExportChoices(DesignSession session, Selection selection, ObservableValue<Format> format, DesignStore store) {
         super(8, 6);
+        setAlignment(Pos.CENTER_LEFT);
         this.session = session;
         this.selection = selection;
         this.store = store;
@@ -52,7 +56,7 @@ final class ExportChoices extends FlowPane {
         Label styleLabel = new Label("Style");
         styleLabel.setLabelFor(style);
         styleLabel.visibleProperty().bind(style.visibleProperty());
-        for (Control choice : List.of(styleLabel, style, target, part)) {
+        for (Control choice : List.of(part, styleLabel, style, target)) {
             choice.setMinWidth(USE_PREF_SIZE);
             choice.managedProperty().bind(choice.visibleProperty());
             getChildren().add(choice);
@@ -61,7 +65,10 @@ final class ExportChoices extends FlowPane {
         format.subscribe((_, _) -> listOptions());
         target.valueProperty().subscribe((_, _) -> publish());
         style.valueProperty().subscribe((_, _) -> publish());
-        part.setOnAction(_ -> publish());
+        part.setOnAction(_ -> {
+            isPartByCommand = false;
+            publish();
+        });
         selection.listen(this::publish);
         session.listenSaved(this::listStyles);
         store.listenImport(this::listStyles);
@@ -69,6 +76,21 @@ final class ExportChoices extends FlowPane {
 
     ObservableValue<ExportRequest> request() {
         return request;
+    }
+
+    /// Turns on "Selection only" until [#endSelectionExport].
+    void exportSelection() {
+        isPartByCommand |= !part.isSelected();
+        part.setSelected(true);
+        publish();
+    }
+
+    void endSelectionExport() {
+        if (isPartByCommand) {
+            isPartByCommand = false;
+            part.setSelected(false);
+            publish();
+        }
     }
 
     /// Restores the last format and style, and stores each later choice. "Selection only" is not stored, because a selection does not last.
@@ -99,7 +121,6 @@ final class ExportChoices extends FlowPane {
         if (isNewImport) {
             style.setValue(Style.CHANGES_SINCE_IMPORT);
         }
-        style.setVisible(styles.size() > 1);
         publish();
     }
 
@@ -122,6 +143,7 @@ final class ExportChoices extends FlowPane {
         Optional<Style> chosenStyle = Optional.ofNullable(style.getValue());
         part.setVisible(chosen.extent() == Format.Extent.DESIGN_OR_SELECTION);
         boolean isPart = part.isVisible() && part.isSelected();
+        style.setVisible(style.getItems().size() > 1 && !isPart);
         List<ElementId> objects = isPart ? List.copyOf(selection.whole()) : List.of();
         request.set(new ExportRequest(chosen, Optional.ofNullable(target.getValue()).filter(chosen.targets()::contains), chosenStyle,
                 isPart, objects, chosenStyle.flatMap(this::baseline)));

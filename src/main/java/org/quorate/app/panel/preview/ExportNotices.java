@@ -3,6 +3,7 @@ package org.quorate.app.panel.preview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
@@ -13,7 +14,7 @@ import org.quorate.export.change.UncheckedHardware;
 import org.quorate.finding.LeftOut;
 import org.quorate.text.Count;
 
-/// Shows the design's errors and the limits of an export above its text.
+/// Shows the design's errors, and the limits and purpose of an export, above its text.
 @NullMarked
 final class ExportNotices extends VBox {
 
@@ -26,7 +27,10 @@ final class ExportNotices extends VBox {
     private final Label extent = label("export-complete");
     private final Label caution = label("export-caution");
 
-    ExportNotices() {
+    ExportNotices(ObservableValue<String> purpose) {
+        Label explanation = label("export-explanation");
+        explanation.getStyleClass().add("purpose");
+        explanation.textProperty().bind(purpose);
         interruptions.getStyleClass().add("incomplete");
         interruptions.setGraphic(new FontIcon("mdi2a-alert"));
         errors.getStyleClass().add("wrong");
@@ -34,7 +38,7 @@ final class ExportNotices extends VBox {
         extent.setText("Generating the export…");
         caution.getStyleClass().add("told");
         caution.setGraphic(new FontIcon("mdi2i-information"));
-        getChildren().addAll(interruptions, errors, extent, caution);
+        getChildren().addAll(interruptions, errors, extent, caution, explanation);
     }
 
     private static Label label(String id) {
@@ -125,6 +129,7 @@ final class ExportNotices extends VBox {
     }
 
     private static String shortened(List<String> sentences) {
-        return String.join(" ", sentences.stream().limit(SHOWN_SENTENCES).toList()) + (sentences.size() > SHOWN_SENTENCES ? " …" : "");
+        int others = sentences.size() - SHOWN_SENTENCES;
+        return String.join(" ", sentences.stream().limit(SHOWN_SENTENCES).toList()) + (others > 0 ? " And %d more.".formatted(others) : "");
     }
 }

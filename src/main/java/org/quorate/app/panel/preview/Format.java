@@ -3,6 +3,7 @@ package org.quorate.app.panel.preview;
 import java.util.List;
 import org.quorate.export.Exporter;
 import org.quorate.export.deployment.DeploymentExporter;
+import org.quorate.export.pcs.PcsExporter;
 
 /// A format that the preview offers.
 ///
@@ -34,12 +35,16 @@ public record Format(String id, String title, Exporter exporter, List<String> ta
         return exporter instanceof DeploymentExporter;
     }
 
+    boolean isPcs() {
+        return exporter instanceof PcsExporter;
+    }
+
     boolean isScript() {
         return fileEnding.endsWith(".sh");
     }
 
-    /// Whether it has a button of its own: the pcs exports and the deployment folder.
+    /// Whether it has a button of its own: the pcs exports, the CIB and the deployment folder.
     boolean isMain() {
-        return !styles.isEmpty() || isDeployment();
+        return isPcs() || exporter.format().equals("cib") || isDeployment();
     }
 }

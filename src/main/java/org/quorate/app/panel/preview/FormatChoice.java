@@ -24,7 +24,7 @@ final class FormatChoice extends FlowPane {
 
     /// Starts with the first format.
     FormatChoice(List<Format> formats) {
-        super(6, 6);
+        super(4, 6);
         this.formats = formats;
         chosen = new SimpleObjectProperty<>(formats.getFirst());
         formats.stream().filter(Format::isMain).map(this::button).forEach(getChildren()::add);

@@ -3,11 +3,15 @@ package org.quorate.app.panel.preview;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.NumberBinding;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ScrollPane.ScrollBarPolicy;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -28,7 +32,6 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Copied;
-import org.quorate.app.widget.control.Labels;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.deployment.Deployment;
@@ -39,6 +42,9 @@ import org.quorate.rules.CheckResult;
 public final class PreviewPanel implements Panel {
 
     private static final java.time.Duration REST = java.time.Duration.ofMillis(300);
+    /// The notices scroll rather than leave the text less than this height, which is that of 20 lines.
+    private static final double TEXT_HEIGHT = 372;
+    private static final double LEAST_NOTICES_HEIGHT = 64;
 
     /// What is to be saved.
     ///
@@ -64,8 +70,7 @@ public final class PreviewPanel implements Panel {
     private final Derived<Meaning, Exported> result;
     private final FormatChoice format;
     private final ExportChoices choices;
-    private final Label explanation = Labels.wrapped("", "muted");
-    private final ExportNotices notices = new ExportNotices();
+    private final ExportNotices notices;
     private final ToggleButton linked = new ToggleButton(null, new FontIcon("mdi2l-link-variant"));
     /// made when the panel is first shown
     private Optional<ScriptView> script = Optional.empty();
@@ -93,6 +98,7 @@ public final class PreviewPanel implements Panel {
         format = new FormatChoice(formats);
         choices = new ExportChoices(session, selection, format.chosen(), store);
         request = choices.request().getValue();
+        notices = new ExportNotices(choices.request().map(ExportRequest::explanation));
         content = new VBox();
         result = new Derived<>(session, design -> request.format().isDesignFile() ? new Meaning(design, session.facts()) : session.meaning(), this::export,
                 tasks.background(), tasks.foreground(), REST,
@@ -110,6 +116,17 @@ public final class PreviewPanel implements Panel {
     /// Opens on the format that was chosen last, also after a restart.
     public void rememberIn(SettingsFile settings) {
         choices.rememberIn(settings, format);
+    }
+
+    /// Shows the export of the selected objects in the format with this id.
+    public void exportSelection(String formatId) {
+        format.choose(formatId);
+        choices.exportSelection();
+    }
+
+    /// Returns to the whole design after [#exportSelection].
+    public void endSelectionExport() {
+        choices.endSelectionExport();
     }
 
     /// An export without a verdict omits missed goals, so that it is the same before and after their search.
@@ -144,6 +161,11 @@ public final class PreviewPanel implements Panel {
         return "mdi2e-export";
     }
 
+    @Override
+    public boolean isWide() {
+        return true;
+    }
+
     /// Whether the design's own text is on the screen, where findings have their lines.
     public boolean showsDesignFile() {
         return content.getScene() != null && request.format().isDesignFile();
@@ -157,9 +179,10 @@ public final class PreviewPanel implements Panel {
     @Override
     public Region content() {
         if (script.isEmpty()) {
-            content.getChildren().addAll(head(), notices);
+            VBox head = head();
+            content.getChildren().addAll(head, scrolledNotices(head));
             ScriptView view = new ScriptView(ids -> selection.set(ids.stream().filter(session.design().topology().elements()::contains).toList()));
-            VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(view, ScrollBarPolicy.ALWAYS, ScrollBarPolicy.AS_NEEDED);
+            VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(view, ScrollBarPolicy.NEVER, ScrollBarPolicy.ALWAYS);
             steps.visibleProperty().bind(choices.request().map(ExportRequest::format).map(Format::isDeployment));
             scroll.visibleProperty().bind(steps.visibleProperty().not());
             for (Region body : List.of(scroll, steps)) {
@@ -238,7 +261,8 @@ public final class PreviewPanel implements Panel {
     }
 
     private void show(Exported exported) {
-        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight()));
+        int firstLine = request.format().isPcs() ? FirstCommand.in(exported.shown().text()) : 0;
+        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight(), firstLine));
         steps.show(exported.deployment().map(Deployment::steps).orElse(List.of()));
         notices.show(request, exported);
         mark();
@@ -257,22 +281,37 @@ public final class PreviewPanel implements Panel {
         Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
         copy.setMinWidth(Region.USE_PREF_SIZE);
         copy.setId("export-copy");
-        explanation.setId("export-explanation");
-        explanation.setMinHeight(Region.USE_PREF_SIZE);
-        explanation.textProperty().bind(choices.request().map(ExportRequest::explanation));
-        explanation.visibleProperty().bind(explanation.textProperty().isNotEmpty());
-        explanation.managedProperty().bind(explanation.visibleProperty());
         linked.disableProperty().bind(format.chosen().map(Format::isDeployment));
         List.of(copy, saveButton).forEach(button -> button.disableProperty().bind(choices.request().map(ExportRequest::lacksSelection)));
-        HBox how = new HBox(saveButton, copy, linked);
-        how.getStyleClass().add("preview-line");
-        VBox head = new VBox(format, explanation, choices, how);
+        VBox head = new VBox(row(format, copy, saveButton), row(choices, linked));
+        head.setId("export-controls");
         head.getStyleClass().add("preview-head");
         return head;
     }
 
+    /// The choices wrap in a narrow panel, and the buttons stay at its right edge.
+    private static HBox row(FlowPane choices, Node... buttons) {
+        choices.setPrefWrapLength(Integer.MAX_VALUE);
+        HBox row = new HBox(choices);
+        row.getChildren().addAll(buttons);
+        row.getStyleClass().add("export-row");
+        HBox.setHgrow(choices, Priority.ALWAYS);
+        return row;
+    }
+
+    private ScrollPane scrolledNotices(Region head) {
+        ScrollPane scroll = new ScrollPane(notices);
+        scroll.setFitToWidth(true);
+        scroll.setHbarPolicy(ScrollBarPolicy.NEVER);
+        scroll.setMinHeight(Region.USE_PREF_SIZE);
+        NumberBinding room = Bindings.max(LEAST_NOTICES_HEIGHT, content.heightProperty().subtract(head.heightProperty()).subtract(TEXT_HEIGHT));
+        scroll.prefViewportHeightProperty().bind(Bindings.min(notices.heightProperty(), room));
+        scroll.focusTraversableProperty().bind(notices.heightProperty().greaterThan(room));
+        return scroll;
+    }
+
     private void choose(ExportRequest chosen) {
-        if (!chosen.format().equals(request.format()) || !chosen.style().equals(request.style())) {
+        if (!chosen.format().equals(request.format()) || !chosen.style().equals(request.style()) || !chosen.part().equals(request.part())) {
             script.ifPresent(ScriptView::forgetPlace);
         }
         request = chosen;

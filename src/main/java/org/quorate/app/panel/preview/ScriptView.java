@@ -19,10 +19,10 @@ import org.fxmisc.richtext.model.StyleSpansBuilder;
 import org.quorate.export.ExportResult;
 import org.quorate.model.ElementId;
 
-/// A text with line numbers and colours, whose lines lead to the elements that they come from.
+/// A text with line numbers and colours, whose lines lead to the elements that they come from. Long lines wrap on the screen only.
 public final class ScriptView extends CodeArea {
 
-    /// lines that stay visible above the first marked one
+    /// lines that stay visible above the first command, or the first marked line
     private static final int CONTEXT = 2;
 
     private ExportResult shown = new ExportResult("", List.of(), List.of());
@@ -30,6 +30,8 @@ public final class ScriptView extends CodeArea {
     private Highlight coloured = Highlight.SHELL;
     private final Function<String, Optional<Node>> sign;
     private int top;
+    /// the line at which the text opens
+    private int opening;
     private boolean keepsPlace;
     private boolean clicked;
     /// whether what is marked was chosen by a click in the text
@@ -48,6 +50,7 @@ public final class ScriptView extends CodeArea {
         setId(id);
         getStyleClass().add("script");
         setEditable(false);
+        setWrapText(true);
         // CodeArea consumes Tab even if it is read-only.
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
@@ -71,10 +74,14 @@ public final class ScriptView extends CodeArea {
         });
     }
 
-    /// Stays at the line where the caret is, unless the text is of another kind.
-    public void show(ExportResult result, Highlight highlight) {
+    /// Stays at the line to which the user has moved the caret, unless the text is of another kind.
+    ///
+    /// @param firstLine where the text opens otherwise, counted from 0
+    public void show(ExportResult result, Highlight highlight, int firstLine) {
         if (!result.text().equals(shown.text())) {
-            int line = highlight == coloured && keepsPlace ? getCurrentParagraph() : 0;
+            boolean stays = highlight == coloured && keepsPlace && getCurrentParagraph() != opening;
+            int line = stays ? getCurrentParagraph() : firstLine;
+            opening = firstLine;
             keepsPlace = true;
             replaceText(result.text());
             StyleSpansBuilder<Collection<String>> styles = new StyleSpansBuilder<>();
@@ -83,14 +90,14 @@ public final class ScriptView extends CodeArea {
                 setStyleSpans(0, styles.create());
             }
             moveTo(Math.min(line, getParagraphs().size() - 1), 0);
-            scroll(line);
+            scroll(line - CONTEXT);
             styled = false;
         }
         coloured = highlight;
         shown = result;
     }
 
-    /// Lets the next text open at its first line.
+    /// Lets the next text open at its beginning.
     void forgetPlace() {
         keepsPlace = false;
     }

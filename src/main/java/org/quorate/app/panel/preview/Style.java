@@ -12,7 +12,7 @@ public enum Style {
     GUARDED_FROM_CIB("Guarded, with a CIB",
             "Like the guarded script, but it contains one CIB instead of a pcs command for each object."),
     PLAIN("Plain",
-            "A bash script for a new, empty cluster. It shows no plan. For a running cluster, choose a guarded script below."),
+            "A bash script for a new, empty cluster. It shows no plan. For a running cluster, choose a guarded style."),
     CHANGES_SINCE_IMPORT("Changes since import",
             "Applies only your changes since the import. The cluster must still be as it was imported."),
     CHANGES("Changes since last save",

@@ -11,6 +11,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Menus;
 import org.quorate.app.panel.fencing.FencingCommand;
 import org.quorate.app.widget.control.Popups;
 import org.quorate.compose.drop.ContextActions;
@@ -22,7 +23,7 @@ final class CanvasMenu {
     private static final List<List<Command>> SECTIONS = List.of(
             List.of(Command.RENAME, Command.CONNECT, Command.CABLE, Command.FOLD, Command.LOCK, Command.RELEASE_LINE),
             List.of(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE, Command.MAKE_VM, Command.MAKE_HOST),
-            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
+            List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED), Menus.EXPORTS,
             List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE));
 
     private final CanvasView view;

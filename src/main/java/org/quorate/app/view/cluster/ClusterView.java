@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Menus;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.panel.sizing.SizingBar;
@@ -34,7 +35,7 @@ import org.quorate.model.ElementId;
 public final class ClusterView extends DiagramView<ClusterDiagram> {
 
     private static final List<List<Command>> MENU = List.of(List.of(Command.CONNECT, Command.FENCE_ALL, Command.FAIL_SELECTION),
-            List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD));
+            Menus.EXPORTS, List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD));
     /// Larger selections stay in their folds, which are then highlighted.
     private static final int MOST_REVEALED = 24;
 

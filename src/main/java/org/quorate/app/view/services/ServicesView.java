@@ -9,6 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Menus;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.task.Tasks;
@@ -35,7 +36,7 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
     private static final List<List<Command>> MENU = List.of(
             List.of(Command.CONNECT, Command.GROUP_SELECTED, Command.MEMBER_UP, Command.MEMBER_DOWN, Command.TAG_SELECTED,
                     Command.FAIL_SELECTION),
-            List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE),
+            Menus.EXPORTS, List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE),
             List.of(Command.FOLD, Command.EXPAND_LANES, Command.COLLAPSE_LANES, Command.SHOW_RELATED));
 
     private final ServicesModel model;

@@ -47,7 +47,8 @@ import org.quorate.spreadsheet.XlsxWriter;
 public final class GridTab implements TableTab {
 
     private static final List<List<Command>> MENU = List.of(List.of(Command.CUT, Command.COPY, Command.PASTE),
-            List.of(Command.FILL_DOWN, Command.FILL_SERIES), List.of(Command.RENAME, Command.DELETE), List.of(Command.FAIL_SELECTION));
+            List.of(Command.FILL_DOWN, Command.FILL_SERIES), List.of(Command.RENAME, Command.DELETE), List.of(Command.FAIL_SELECTION),
+            Menus.EXPORTS);
 
     /// @param id its grid has the id `table-ID`
     record Part(String id, String title, TableSource source) {}

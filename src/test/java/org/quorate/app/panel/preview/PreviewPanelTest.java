@@ -120,19 +120,19 @@ class PreviewPanelTest {
     }
 
     @Test
-    void bothPcsScriptsOpenAtTheirFirstLine(TestWindow window) throws Exception {
+    void bothPcsScriptsOpenAtTheirFirstCommand(TestWindow window) throws Exception {
         window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("cluster")));
         window.settle();
         window.run(Command.EXPORT);
         CodeArea text = window.lookup("#script").queryAs(CodeArea.class);
         assertThat(window.lookup(".format-segment").queryAllAs(ToggleButton.class)).extracting(ToggleButton::getText)
-                .containsExactlyInAnyOrder("pcs script", "Change script", "Deployment folder");
+                .containsExactly("pcs script", "CIB", "Change script", "Deployment folder");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         for (Style choice : List.of(Style.PLAIN, Style.GUARDED, Style.PLAIN)) {
             Frames.after(() -> style.setValue(choice));
             window.settle();
             Frames.pass();
-            assertThat(text.firstVisibleParToAllParIndex()).as(choice.name()).isZero();
+            assertThat(text.getText(text.firstVisibleParToAllParIndex() + 2)).as(choice.name()).contains("pcs host auth");
             assertThat(text.getText()).contains("pcs host auth").doesNotContain("he cluster cluster");
             Frames.after(() -> text.moveTo(20, 0));
         }
@@ -160,8 +160,7 @@ class PreviewPanelTest {
         window.open(TestWindow.threeNodes());
         window.settle();
         window.run(Command.EXPORT);
-        ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
-        Frames.after(() -> format.setValue(format.getItems().getFirst()));
+        window.fire("#export-cib");
         window.fire("#export-part");
         window.settle();
         assertThat(script(window)).isEmpty();
@@ -208,15 +207,14 @@ class PreviewPanelTest {
         window.openPanel("export");
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Label caution = window.lookup("#export-caution").queryAs(Label.class);
-        Format crmsh = format.getItems().get(2);
-        Format cib = format.getItems().getFirst();
+        Format crmsh = format.getItems().get(1);
 
         Frames.after(() -> format.setValue(crmsh));
         Frames.until(() -> script(window).contains("primitive web"));
         assertThat(caution.isVisible()).isTrue();
         assertThat(caution.getText()).isEqualTo(crmsh.exporter().caution(ExportOptions.DEFAULT).orElseThrow());
 
-        Frames.after(() -> format.setValue(cib));
+        window.fire("#export-cib");
         Frames.until(() -> script(window).contains("<cib"));
         assertThat(caution.isVisible()).isFalse();
 
