@@ -14,6 +14,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.EventHandler;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -60,6 +61,7 @@ public final class CompareMode implements Mode {
     private final Dialogs dialogs;
     private final Versions versions;
     private final CompareView view;
+    private final CheckBox clearing;
     private final BiConsumer<Opened, Opened> report;
     private final BooleanProperty returnable = new SimpleBooleanProperty();
     private final BooleanProperty offered = new SimpleBooleanProperty();
@@ -118,7 +120,10 @@ public final class CompareMode implements Mode {
         versions = new Versions(store, dialogs);
         last = new Pair(versions.screen(), versions.screen());
         slide = new ComparisonSlide(window.theme());
-        view = new CompareView(window.theme(), new ScriptPane(dialogs, this::choose, window.save()),
+        ScriptPane script = new ScriptPane(dialogs, this::choose, window.save());
+        clearing = script.clearing();
+        clearing.setOnAction(_ -> compare(false));
+        view = new CompareView(window.theme(), script,
                 new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave));
         session.listen((_, _) -> {
             if (isProposal) {
@@ -327,6 +332,7 @@ public final class CompareMode implements Mode {
     /// @param fresh whether other designs are compared than before
     private void compare(boolean fresh) {
         if (fresh) {
+            clearing.setSelected(false);
             compared = Optional.empty();
             table.clear();
             tell();
@@ -341,9 +347,10 @@ public final class CompareMode implements Mode {
     private void run(Version.Source before, Version.Source now, Consumer<Compared> then) {
         work.ifPresent(RunningTask::cancel);
         view.begin();
+        boolean clearsSettings = clearing.isSelected();
         work = Optional.of(tasks.run("Comparing", _ -> {
             Opened later = now.read();
-            return Compared.of(before.read(), later, checker.apply(later.design()));
+            return Compared.of(before.read(), later, checker.apply(later.design()), clearsSettings);
         }, then, this::failed).onUserCancel(this::leave));
     }
 

@@ -27,10 +27,16 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
     private static final ExportResult NOTHING = new ExportResult("", List.of(), List.of());
 
     static Compared of(Opened earlier, Opened later, Checker checker) {
+        return of(earlier, later, checker, false);
+    }
+
+    /// @param clearsSettings whether the script ends the settings that operators have made in a cluster's files
+    static Compared of(Opened earlier, Opened later, Checker checker, boolean clearsSettings) {
         Design before = earlier.design();
         Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
         Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
-        Comparison comparison = earlier.found().isPresent() ? Comparison.keepingSettings(before, after, earlier.status(), checker)
+        Comparison comparison = earlier.found().isPresent() && !clearsSettings
+                ? Comparison.keepingSettings(before, after, earlier.status(), checker)
                 : Comparison.of(before, after, earlier.status(), checker);
         // This starts the simulations, which must not run on the application thread.
         comparison.consequences();

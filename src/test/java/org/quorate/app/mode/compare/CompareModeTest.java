@@ -67,6 +67,30 @@ class CompareModeTest {
     }
 
     @Test
+    void theScriptClearsTheSettingsOfOperatorsOnlyOnRequest(TestWindow window) throws Exception {
+        window.open(Path.of("src/test/resources/cases/changes/operator.xml"));
+        Frames.until(() -> window.store().found().isPresent());
+        Design library = TestWindow.read(Path.of("src/test/resources/cases/changes/library.yaml"));
+        window.commit(Edit.of("Change", _ -> library));
+        window.run(Command.COMPARE);
+        window.settle();
+        window.fire("#compare-script-fold");
+        assertThat(window.lookup("#compare-clear-settings").query().isVisible()).isTrue();
+        assertThat(script(window)).doesNotContain("new constraint remove cli-ban");
+
+        window.fire("#compare-clear-settings");
+        window.settle();
+        assertThat(script(window)).contains("new constraint remove cli-ban");
+        assertThat(window.lookup("#compare-kept").query().isVisible()).isFalse();
+
+        window.run(Command.COMPARE);
+        window.run(Command.COMPARE);
+        window.settle();
+        assertThat(script(window)).as("the next comparison").doesNotContain("new constraint remove cli-ban");
+        window.run(Command.COMPARE);
+    }
+
+    @Test
     void theVerdictOnOtherVersionsIsGoneWhileTwoAreCompared(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
         window.fire("#tab-compare-summary");
