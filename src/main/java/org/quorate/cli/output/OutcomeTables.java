@@ -9,11 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
-import org.quorate.analysis.Fencing;
-import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.explain.FateReasons;
+import org.quorate.simulate.explain.SimilarResults;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -51,12 +49,10 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                 || (fate.to().isEmpty() && (down.contains(fate.resource()) || isStoppedAlone(fate)));
         List<Fate> changes = outcome.fates().stream().filter(fate -> fate.isListed() && (out.isVerbose() || whatIf.isTabulated(fate)))
                 .filter(fate -> fate.turn() == Turn.IDLE ? down.contains(fate.resource()) : fate.turn() != Turn.KEPT || isOutage.test(fate))
-                .sorted(Comparator.comparing((Fate fate) -> !whatIf.isTabulated(fate)).thenComparing(isOutage.negate()::test)
-                        .thenComparing(this::isGuestVm)
-                        .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
+                .sorted(Comparator.comparing((Fate fate) -> !whatIf.isTabulated(fate)).thenComparing(similarity().byImpact(isOutage)))
                 .toList();
         FateReasons reasons = FateReasons.of(whatIf.facts(), outcome);
-        for (List<Fate> similar : out.folded(changes, fate -> List.of(kind(fate), isOutage.test(fate)))) {
+        for (List<Fate> similar : out.folded(changes, fate -> List.of(similarity().key(fate), isOutage.test(fate)))) {
             Fate fate = similar.getFirst();
             Optional<Downtime> time =
                     outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
@@ -73,26 +69,13 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         }
     }
 
-    private List<?> kind(Fate fate) {
-        return List.of(fate.turn(), fate.role(), fate.to().isPresent(), fate.reason().map(Object::getClass),
-                whatIf.facts().topology().named(Primitive.class, fate.resource()).map(Primitive::agent),
-                outcome.downtime(fate).map(Downtime::isPartial));
-    }
-
-    private List<?> kind(FencingOutcome fencing) {
-        return List.of(fencing.possible(), outcome.isSelfFencing(fencing), fencing.isReset(), fencing.level(),
-                fencing.devices().contains(Fencing.WATCHDOG), whatIf.facts().nodes().find(fencing.node()).map(Node::kind),
-                fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason())
-                        .toList());
-    }
-
     /// An instance that ends with its node is no outage while its clone serves, and neither is a replaced primary.
     private static boolean isStoppedAlone(Fate fate) {
         return fate.turn() != Turn.ENDED && fate.reason().filter(FateReason.NotRejoined.class::isInstance).isEmpty();
     }
 
-    private boolean isGuestVm(Fate fate) {
-        return whatIf.facts().resources().find(fate.resource()).orElse(null) instanceof Primitive vm && vm.guestNode().isPresent();
+    private SimilarResults similarity() {
+        return new SimilarResults(whatIf.facts(), outcome);
     }
 
     private void row(TextTable table, Fate fate, String downtime, String worst, String reason) {
@@ -114,7 +97,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         boolean hasLevels = outcome.fenced().stream().allMatch(each -> each.attempts().isEmpty() ? each.possible()
                 : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()));
         TextTable table = new TextTable("NODE", "FENCED BY", hasLevels ? "FAILED LEVELS" : "FAILURES");
-        for (List<FencingOutcome> similar : out.folded(outcome.fenced(), this::kind)) {
+        for (List<FencingOutcome> similar : out.folded(outcome.fenced(), similarity()::key)) {
             FencingOutcome each = similar.getFirst();
             String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));

@@ -8,6 +8,7 @@ import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.drawing.state.StandingsReading;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -22,8 +23,17 @@ final class Conclusion {
     static Verdict of(ImpactSummary summary, Snapshot snapshot) {
         List<String> lines = new ArrayList<>(summary.details());
         waiting(snapshot).ifPresent(lines::add);
+        if (!summary.meetsGoals()) {
+            lines.add("A goal is not met or unknown. See Goals below.");
+        }
         return new Verdict(!summary.isRecovered() ? Sign.ERROR : summary.needsAttention() ? Sign.WARNING : Sign.OK, summary.verdict(),
                 lines);
+    }
+
+    /// Returns the row for the goals, whose conditions would push the services out of view.
+    static Optional<Verdict> goals(ImpactSummary summary) {
+        List<String> lines = summary.goals().stream().map(StepGoals.Line::text).toList();
+        return lines.isEmpty() ? Optional.empty() : Optional.of(new Verdict(summary.meetsGoals() ? Sign.OK : Sign.WARNING, "Goals", lines));
     }
 
     /// The resources of one node also wait for the fencing of the others.

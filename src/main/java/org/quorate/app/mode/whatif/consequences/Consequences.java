@@ -17,13 +17,13 @@ import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// What follows, at the moment that is looked at, row by row.
+/// What follows, at the moment that is looked at, row by row: the answer, the services, quorum and fencing, and then the details.
 ///
 /// @param summary    of the outcome; empty: a lesson hides it
 /// @param opinion    what crm_simulate says; empty: it was not asked
 /// @param prevention empty: nothing is to be said, or not yet
-/// @param unfolded   whether what stays where it is is listed
-record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention, boolean unfolded) {
+record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention,
+                    Folding folding) {
 
     private static final int MOST_REASONS = 5;
 
@@ -34,10 +34,12 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
         summary.ifPresent(known -> rows.add(Conclusion.of(known, snapshot)));
         FoundState.shown(facts).flatMap(found -> found.recovery().text()).ifPresent(
                 text -> rows.add(new Verdict(Sign.INFO, "The pending actions come first", List.of(text))));
-        Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
-        cutFlows().ifPresent(rows::add);
+        List<Verdict> warnings = outcome.warnings().stream().map(Consequences::verdict).toList();
+        warnings.stream().filter(warning -> warning.sign() == Sign.ERROR).forEach(rows::add);
+        Runs runs = new Runs(snapshot, folding);
+        rows.addAll(runs.services());
         rows.addAll(Ballots.of(snapshot));
-        rows.addAll(Fences.of(snapshot));
+        rows.addAll(Fences.of(snapshot, folding));
         List<String> unclean = snapshot.stillUnclean();
         if (!unclean.isEmpty()) {
             rows.add(new Verdict(Sign.ERROR, Names.listed(unclean, MOST_REASONS) + Count.form(unclean.size(), " stays", " stay") + " unclean",
@@ -48,10 +50,14 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
                     ? "No further node needs fencing" : "No node needs fencing", List.of())
                     : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));
         }
-        outcome.warnings().forEach(warning -> rows.add(verdict(warning)));
+        warnings.stream().filter(warning -> warning.sign() != Sign.ERROR).forEach(rows::add);
+        summary.flatMap(Conclusion::goals).ifPresent(rows::add);
         opinion.ifPresent(rows::add);
         prevention.ifPresent(rows::add);
-        rows.addAll(Runs.of(facts, snapshot, unfolded));
+        Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
+        cutFlows().ifPresent(rows::add);
+        rows.addAll(runs.connections());
+        rows.addAll(runs.unaffected());
         return rows;
     }
 

@@ -1,7 +1,9 @@
 package org.quorate.app.mode.whatif.consequences;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
@@ -32,7 +34,7 @@ public final class ConsequencesPanel implements Panel {
     private final FlowPane foot = new FlowPane();
     private final VBox content;
     private Optional<Row.Verdict> opinion = Optional.empty();
-    private boolean unfolded;
+    private final Set<String> openFolds = new HashSet<>();
 
     /// @param inspect shows an element in the inspector
     /// @param save    saves what is tried as a scenario
@@ -47,8 +49,9 @@ public final class ConsequencesPanel implements Panel {
         rows.setAccessibleText("Consequences");
         rows.setCellFactory(_ -> new ConsequenceCell(view, this::toggle));
         rows.setOnKeyPressed(event -> {
-            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) && rows.getSelectionModel().getSelectedItem() instanceof Row.Fold) {
-                toggle();
+            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE)
+                    && rows.getSelectionModel().getSelectedItem() instanceof Row.Fold fold) {
+                toggle(fold);
                 event.consume();
             }
         });
@@ -72,10 +75,13 @@ public final class ConsequencesPanel implements Panel {
         advisor.forget();
     }
 
-    private void toggle() {
-        unfolded = !unfolded;
+    private void toggle(Row.Fold fold) {
+        int index = rows.getItems().indexOf(fold);
+        if (!openFolds.remove(fold.text())) {
+            openFolds.add(fold.text());
+        }
         show();
-        rows.getItems().stream().filter(Row.Fold.class::isInstance).findFirst().ifPresent(rows.getSelectionModel()::select);
+        rows.getSelectionModel().select(index);
     }
 
     private void show() {
@@ -91,7 +97,8 @@ public final class ConsequencesPanel implements Panel {
 
     private List<Row> at(Snapshot snapshot) {
         return Stream.concat(playthrough.update().map(update -> Updating.of(update, snapshot)).stream(), new Consequences(snapshot,
-                playthrough.summary(), second.verdict(), playthrough.isAtEnd() ? advisor.advice() : Optional.empty(), unfolded).rows().stream())
+                playthrough.summary(), second.verdict(), playthrough.isAtEnd() ? advisor.advice() : Optional.empty(),
+                new Folding(openFolds::contains)).rows().stream())
                 .toList();
     }
 

@@ -1,14 +1,19 @@
 package org.quorate.app.mode.whatif.consequences;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.drawing.state.StandingsReading;
+import org.quorate.simulate.explain.SimilarResults;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Target;
+import org.quorate.text.Folds;
 import org.quorate.text.Sentence;
 
 /// Fencing at a moment: of each lost node by whom and how, or why not.
@@ -17,12 +22,25 @@ final class Fences {
     private Fences() {
     }
 
-    static List<Verdict> of(Snapshot snapshot) {
-        return snapshot.targets().stream().map(target -> target.progress() == Progress.UNNOTICED
-                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of()) : verdict(snapshot, target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
+    static List<Row> of(Snapshot snapshot, Folding folding) {
+        SimilarResults similarity = new SimilarResults(snapshot.facts(), snapshot.outcome());
+        List<Row> rows = new ArrayList<>();
+        for (List<Target> similar : Folds.of(snapshot.targets(), target -> similarity.key(target.fencing()))) {
+            // A node that is fenced already must not stand for those that still wait.
+            Map<Progress, List<Target>> byProgress =
+                    similar.stream().collect(Collectors.groupingBy(Target::progress, LinkedHashMap::new, Collectors.toList()));
+            for (List<Target> targets : byProgress.values()) {
+                rows.addAll(folding.similar(targets, "node", target -> target.fencing().node(), target -> verdict(snapshot, target)));
+            }
+        }
+        return rows;
     }
 
-    private static Verdict verdict(Snapshot snapshot, Target target, String at) {
+    private static Verdict verdict(Snapshot snapshot, Target target) {
+        if (target.progress() == Progress.UNNOTICED) {
+            return new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of());
+        }
+        String at = StandingsReading.clock(snapshot.since() + target.at());
         FencingOutcome fencing = target.fencing();
         List<String> lines = new ArrayList<>();
         if (fencing.possible()) {

@@ -7,7 +7,6 @@ import org.quorate.advice.Proposal;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.quorum.Tally;
-import org.quorate.text.Count;
 
 /// A row of the consequences, in words.
 sealed interface Row {
@@ -85,12 +84,8 @@ sealed interface Row {
         }
     }
 
-    /// Stands for the instances that stay where they are, until it is opened.
-    record Fold(int count, boolean open) implements Row {
-
-        String text() {
-            return Count.of(count, "unaffected resource", "unaffected resources");
-        }
+    /// Stands for similar or unaffected entries, until it is opened.
+    record Fold(String text, int count, boolean open) implements Row {
 
         @Override
         public String spoken() {

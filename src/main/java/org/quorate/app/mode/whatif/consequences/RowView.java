@@ -74,6 +74,7 @@ final class RowView {
     private static Region fold(Row.Fold fold) {
         Label label = new Label(fold.text(), Icons.fold(fold.open(), "unknown-icon"));
         label.getStyleClass().add("instance-fold");
+        label.setWrapText(true);
         return label;
     }
 

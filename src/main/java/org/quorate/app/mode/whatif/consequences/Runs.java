@@ -3,9 +3,8 @@ package org.quorate.app.mode.whatif.consequences;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Instance;
@@ -15,15 +14,19 @@ import org.quorate.app.widget.kind.Kinds;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.explain.FateReasons;
+import org.quorate.simulate.explain.SimilarResults;
 import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.playback.EarlierMoves;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Run;
+import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
-/// Where everything runs at a moment: first what changes, what comes to harm before the rest, then what stays. Fence devices, which may run
-/// anywhere, are left out.
+/// Where everything runs at a moment. Fence devices, which may run anywhere, are left out.
 final class Runs {
 
     private static final String NOWHERE = "no node";
@@ -32,61 +35,70 @@ final class Runs {
     private final Facts facts;
     private final Snapshot snapshot;
     private final FateReasons reasons;
-    /// by resource, what the first of several events does to it
-    private final Map<String, List<Fate>> atFirst;
+    private final EarlierMoves earlier;
+    private final SimilarResults similarity;
+    private final Folding folding;
+    private final List<Run> changed = new ArrayList<>();
+    private final List<Run> unchanged = new ArrayList<>();
 
-    private Runs(Facts facts, Snapshot snapshot) {
-        this.facts = facts;
+    Runs(Snapshot snapshot, Folding folding) {
+        this.facts = snapshot.facts();
         this.snapshot = snapshot;
+        this.folding = folding;
         reasons = facts.keep(FateReasons.class, snapshot.outcome(), () -> FateReasons.of(facts, snapshot.outcome()));
-        atFirst = snapshot.past().stream().limit(1).flatMap(outcome -> outcome.fates().stream()).collect(Collectors.groupingBy(Fate::resource));
-    }
-
-    /// @param unfolded whether what stays is shown
-    static List<Row> of(Facts facts, Snapshot snapshot, boolean unfolded) {
-        return new Runs(facts, snapshot).rows(unfolded);
-    }
-
-    private List<Row> rows(boolean unfolded) {
+        earlier = new EarlierMoves(snapshot);
+        similarity = new SimilarResults(facts, snapshot.outcome());
         Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
-        List<Run> listed = snapshot.runs().stream().filter(run -> run.fate().isListed() && !devices.contains(run.fate().resource())).toList();
-        List<Run> runs = listed.stream().filter(run -> snapshot.unavailable(run).isEmpty()).toList();
-        List<Run> changing = runs.stream().filter(run -> run.fate().turn() != Turn.KEPT).sorted(Comparator.comparing(Runs::rank)).toList();
-        List<Run> staying = runs.stream().filter(run -> run.fate().turn() == Turn.KEPT && origin(run.fate()).isEmpty()).toList();
-        List<Row> rows = new ArrayList<>();
-        if (!listed.isEmpty()) {
-            rows.add(new Row.Heading("Resource placement", snapshot.isSettled() ? "before → after" : "before → at " + StandingsReading.clock(snapshot.since() + snapshot.millis())));
+        for (Run run : snapshot.runs()) {
+            Fate fate = run.fate();
+            if (fate.isListed() && !devices.contains(fate.resource())) {
+                boolean stays = fate.turn() == Turn.KEPT && earlier.origin(fate).isEmpty() && snapshot.unavailable(run).isEmpty();
+                (stays ? unchanged : changed).add(run);
+            }
         }
-        listed.forEach(run -> snapshot.unavailable(run).ifPresent(down ->
-                rows.add(row(run.fate(), run.fate().from().orElse(NOWHERE), down.node(), Sign.DEAD, "unavailable",
-                        down.origin().equals(down.resource()) ? down.kind().text(1) : "runs, but needs " + down.origin()))));
-        changing.forEach(run -> rows.add(instance(run)));
-        runs.stream().map(Run::fate).filter(fate -> fate.turn() == Turn.KEPT).forEach(fate -> origin(fate)
-                .ifPresent(from -> rows.add(row(fate, from, fate.to().orElse(NOWHERE), Sign.MOVED, "moved earlier", "moved by an earlier event"))));
-        if (!staying.isEmpty()) {
-            rows.add(new Row.Fold(staying.size(), unfolded));
+    }
+
+    /// Returns the services and VMs that stay down, then those that move, then those that change in place.
+    List<Row> services() {
+        return section("Resource placement", changed.stream().filter(run -> !isConnection(run.fate())).toList());
+    }
+
+    List<Row> connections() {
+        return section("Remote connections", changed.stream().filter(run -> isConnection(run.fate())).toList());
+    }
+
+    List<Row> unaffected() {
+        return unchanged.isEmpty() ? List.of() : folding.behind(Count.of(unchanged.size(), "unaffected resource"), unchanged, this::row);
+    }
+
+    private List<Row> section(String title, List<Run> runs) {
+        if (runs.isEmpty()) {
+            return List.of();
         }
-        if (unfolded) {
-            staying.forEach(run -> rows.add(instance(run)));
+        Set<String> down = runs.stream().filter(run -> run.fate().to().isEmpty() || snapshot.unavailable(run).isPresent())
+                .map(run -> run.fate().instance()).collect(Collectors.toSet());
+        Predicate<Fate> staysDown = fate -> down.contains(fate.instance());
+        Comparator<Fate> order = Comparator.comparing((Fate fate) -> !staysDown.test(fate) && fate.from().equals(fate.to()))
+                .thenComparing(similarity.byImpact(staysDown)).thenComparing(fate -> fate.turn() == Turn.ENDED);
+        List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::fate, order)).toList();
+        String moment = snapshot.isSettled() ? "after" : "at " + StandingsReading.clock(snapshot.since() + snapshot.millis());
+        List<Row> rows = new ArrayList<>(List.of(new Row.Heading(title, "before → " + moment)));
+        for (List<Run> similar : Folds.of(sorted, run -> List.of(similarity.key(run.fate()), staysDown.test(run.fate()), run.progress()))) {
+            rows.addAll(folding.similar(similar, "resource", run -> run.fate().label(), this::row));
         }
         return rows;
     }
 
-    /// Where an instance ran before all events, if earlier ones have taken it from there. The instances of a clone stand for each other.
-    private Optional<String> origin(Fate fate) {
-        List<Fate> first = atFirst.getOrDefault(fate.resource(), List.of());
-        return first.stream().anyMatch(each -> each.from().equals(fate.to())) ? Optional.empty()
-                : first.stream().filter(each -> each.instance().equals(fate.instance())).findFirst().flatMap(Fate::from);
-    }
-
-    private static int rank(Run run) {
-        return switch (run.fate().turn()) {
-            case BLOCKED -> 0;
-            case LOST -> 1;
-            case PROMOTED, DEMOTED, MOVED, MIGRATED, RESTARTED, STARTED -> 2;
-            case ENDED -> 3;
-            case KEPT, IDLE -> 4;
-        };
+    private Instance row(Run run) {
+        Fate fate = run.fate();
+        Unavailable down = snapshot.unavailable(run).orElse(null);
+        if (down != null) {
+            return row(fate, fate.from().orElse(NOWHERE), down.node(), Sign.DEAD, "unavailable",
+                    down.origin().equals(down.resource()) ? down.kind().text(1) : "runs, but needs " + down.origin());
+        }
+        return earlier.origin(fate).filter(_ -> fate.turn() == Turn.KEPT)
+                .map(from -> row(fate, from, fate.to().orElse(NOWHERE), Sign.MOVED, "moved earlier", "moved by an earlier event"))
+                .orElseGet(() -> instance(run));
     }
 
     private Instance instance(Run run) {

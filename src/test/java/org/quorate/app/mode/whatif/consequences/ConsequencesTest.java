@@ -21,6 +21,7 @@ import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
+import org.quorate.cases.Farm;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
@@ -38,6 +39,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 class ConsequencesTest {
 
     private static final long END = 10_000_000;
+    private static final Folding CLOSED = new Folding(_ -> false);
 
     private static Design template(String name) {
         return FixedDesigns.named(name);
@@ -55,7 +57,7 @@ class ConsequencesTest {
     private static List<Row> rows(Snapshot snapshot, boolean unfolded) {
         WhatIf whatIf = WhatIf.of(snapshot.facts());
         StepGoals goals = new StepGoals(whatIf, Design.of(snapshot.facts().topology()), LocalDate.EPOCH);
-        return new Consequences(snapshot, Optional.of(ImpactSummary.of(whatIf, goals, snapshot.past(), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
+        return new Consequences(snapshot, Optional.of(ImpactSummary.of(whatIf, goals, snapshot.past(), snapshot.outcome())), Optional.empty(), Optional.empty(), new Folding(_ -> unfolded)).rows();
     }
 
     private static <R extends Row> List<R> all(List<Row> rows, Class<R> kind) {
@@ -127,9 +129,11 @@ class ConsequencesTest {
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
             assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
             assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 655 s plus the database's own recovery.");
-            assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 655 s.",
+            assertThat(end.lines()).contains("A goal is not met or unknown. See Goals below.",
                     "No resource starts before 10:13: Pacemaker waits until all 4 lost nodes are fenced.");
         });
+        assertThat(verdict(rows(design, END, "rack-b"), "Goals").lines())
+                .contains("Failover within 300 s is not met: failover takes about 655 s.");
         assertThat(rows(design, 60_000, "rack-b").getFirst().spoken()).as("at any moment").startsWith("If rack-b fails, ");
     }
 
@@ -265,13 +269,30 @@ class ConsequencesTest {
     }
 
     @Test
-    void theSecondOpinionAndThePreventionStandBeforeThePlaces() throws UnclearEventException {
+    void theSecondOpinionAndThePreventionStandBeforeTheFailedParts() throws UnclearEventException {
         Facts facts = Facts.of(template("three-node-remotes-guests").topology());
         Verdict opinion = new Verdict(Sign.OK, "crm_simulate agrees", List.of());
         Row.Prevention prevention = new Row.Prevention(List.of(new Row.Prevention.Hint(List.of(new Proposal.Line(Proposal.Role.CHANGE, "Add a watchdog.")), Optional.empty())));
-        List<Row> rows = new Consequences(Snapshot.of(facts, play(facts, "host:node3"), END), Optional.empty(), Optional.of(opinion), Optional.of(prevention), false).rows();
-        assertThat(rows.indexOf(opinion)).isPositive().isLessThan(rows.indexOf(all(rows, Row.Heading.class).getFirst()));
+        List<Row> rows = new Consequences(Snapshot.of(facts, play(facts, "host:node3"), END), Optional.empty(), Optional.of(opinion), Optional.of(prevention), CLOSED).rows();
+        assertThat(rows.indexOf(opinion)).isPositive().isLessThan(rows.indexOf(verdict(rows, "Down:")));
         assertThat(rows).containsSequence(opinion, prevention);
+    }
+
+    @Test
+    void servicesThatStayDownComeFirstThenMovesThenQuorumAndOneFencingEntry() throws UnclearEventException {
+        Facts facts = Facts.of(Farm.design().topology());
+        Snapshot end = Snapshot.of(facts, play(facts, "rack-3"), END);
+        List<Row> rows = rows(end, false);
+
+        int quorum = rows.indexOf(verdict(rows, "keep quorum"));
+        assertThat(rows.subList(2, quorum)).map(row -> ((Instance) row).name() + " " + ((Instance) row).turn())
+                .containsExactly("pgsql stopped", "nginx:0 stopped", "nginx:2 stopped", "mysql moved", "vm-guest3 moved", "vm-guest8 moved",
+                        "vm-guest13 moved", "vm-guest18 moved", "web3 restarted", "web8 restarted", "web13 restarted", "web18 restarted");
+        assertThat(rows.subList(quorum + 1, quorum + 4)).satisfiesExactly(
+                row -> assertThat(row.spoken()).startsWith("node3 is fenced"),
+                row -> assertThat(row.spoken()).startsWith("remote2 is fenced"),
+                row -> assertThat(row.spoken()).startsWith("and 9 similar nodes: remote6, "));
+        assertThat(all(rows(end, true), Verdict.class)).filteredOn(row -> row.text().contains("is fenced")).hasSize(11);
     }
 
     @Test
@@ -301,7 +322,7 @@ class ConsequencesTest {
 
     private static Stream<Sign> lastFencing(Design design, String... steps) throws UnclearEventException {
         Facts facts = Facts.of(design.topology());
-        return Fences.of(Snapshot.of(facts, play(facts, steps), END)).stream().map(Verdict::sign);
+        return all(Fences.of(Snapshot.of(facts, play(facts, steps), END), CLOSED), Verdict.class).stream().map(Verdict::sign);
     }
 
     @Test
@@ -326,9 +347,9 @@ class ConsequencesTest {
     void outcomesWithOneDecisionHaveTheirOwnReasons() throws UnclearEventException {
         Facts facts = Designs.cluster().hosts(3).fenceEach().resource("web").location("web", "node1", "137").facts();
         Outcome failback = play(facts, "standby:node1", "unstandby:node1").getLast();
-        Runs.of(facts, Snapshot.of(facts, List.of(Components.with(failback, "fates", List.of())), END), false);
+        new Runs(Snapshot.of(facts, List.of(Components.with(failback, "fates", List.of())), END), CLOSED).services();
 
-        assertThat(all(Runs.of(facts, Snapshot.of(facts, List.of(failback), END), false), Instance.class)).singleElement()
+        assertThat(all(new Runs(Snapshot.of(facts, List.of(failback), END), CLOSED).services(), Instance.class)).singleElement()
                 .satisfies(row -> assertThat(row.why()).contains("137"));
     }
 }
