@@ -16,6 +16,7 @@ import org.quorate.drawing.link.PathLook;
 import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.BoxNames;
 import org.quorate.drawing.look.CardPorts;
+import org.quorate.drawing.look.ChangeListLook;
 import org.quorate.drawing.look.CompactLook;
 import org.quorate.drawing.look.ContainerLook;
 import org.quorate.drawing.look.Crowns;
@@ -50,6 +51,7 @@ import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableStates;
+import org.quorate.drawing.state.ChangeList;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.layout.Box;
@@ -246,7 +248,8 @@ public final class Drawing {
         Pen pen = new Pen(view, measure, placed.bounds(), view.isFull() ? Math.max(found, Math.max(sign, standing.room(placed))) : 0);
         look(placed, seen).ifPresent(look -> look.draw(traces.now(placed), pen));
         ports.draw(placed, seen, pen);
-        String caption = Summary.is(placed) ? compact.caption(placed) : captions.of(placed);
+        String caption = seen.changeList(placed).map(ChangeList::spoken)
+                .orElseGet(() -> Summary.is(placed) ? compact.caption(placed) : captions.of(placed));
         return new Group(placed.id(), caption, Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
     }
 
@@ -284,6 +287,9 @@ public final class Drawing {
     private Optional<Look> look(Placed placed, ZoomedArrangement seen) {
         if (seen.changed().move(placed.id()).isPresent()) {
             return Optional.of(moved);
+        }
+        if (seen.changeList(placed).isPresent()) {
+            return seen.changeList(placed).map(ChangeListLook::new);
         }
         boolean isInBand = placed.kind() == Box.Kind.FENCE_STRIP && !placed.parent().equals(BoxId.ROOT);
         if (!seen.view().isFull() && placed.kind() != Box.Kind.NOTE && !isInBand) {

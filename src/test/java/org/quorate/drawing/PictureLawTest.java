@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.FixedDesigns;
 import org.quorate.ProofSize;
+import org.quorate.cases.Farm;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.Directory;
@@ -145,6 +146,17 @@ class PictureLawTest {
 
         assertThat(failed.scene.seen(failed.list.view()).detail().changes()).isEqualTo(Detail.Changes.NAMED);
         failed.hasOneLevel().hasReadableSize().namesWhatChanged();
+    }
+
+    @Test
+    void aLargeDesignSaysInWordsWhatStaysDownAndWhatMoved() throws Exception {
+        Scene farm = Scene.of(Farm.design());
+        for (Rect canvas : List.of(canvas(856, 474), canvas(942, 522), canvas(856, 300), canvas(640, 300))) {
+            Reading failed = failing(farm, "rack-3", canvas).hasOneLevel().hasReadableSize();
+
+            assertThat(failed.visible).as(failed.where).contains("Stays stopped", "pgsql, was on remote6", "Moved",
+                    "mysql: remote18 → remote1", "guest8 with web8: node3 → node5");
+        }
     }
 
     @Test

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.state.ChangeList;
 import org.quorate.drawing.state.Standings;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.StepChange;
 
 /// The boxes that a what-if step or a comparison has changed. Every level leaves room for their names.
@@ -22,8 +25,10 @@ import org.quorate.simulate.whatif.timeline.StepChange;
 /// @param moves    for each box that has moved, its former and its present machine
 /// @param tagged   the hosts that state their condition in words, with the shortest such words
 /// @param departed for each host, the boxes that have left it, at their former positions
-public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed) {
-    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of());
+/// @param list     the same changes in words
+public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed,
+                           ChangeList list) {
+    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of(), ChangeList.NONE);
 
     /// The names of the two machines of a move.
     public record Move(String from, String to) {
@@ -45,12 +50,13 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
     }
 
     static ChangedBoxes of(Collection<BoxId> changed, Arrangement arrangement) {
-        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of());
+        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of(), ChangeList.NONE);
     }
 
     /// @param before the boxes in normal operation
     /// @param after  the boxes at the step
-    static ChangedBoxes at(Standings step, Arrangement before, Arrangement after, Directory directory) {
+    static ChangedBoxes at(Snapshot moment, Arrangement before, Arrangement after, Directory directory) {
+        Standings step = StandingsReading.at(after, moment);
         Map<BoxId, Move> moves = new HashMap<>();
         Map<BoxId, List<Placed>> departed = new HashMap<>();
         for (Standings.Move move : step.moves()) {
@@ -81,7 +87,7 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
             }
         }));
         tagged.keySet().removeIf(id -> after.find(id).filter(box -> box.kind() == Kind.HOST).isEmpty());
-        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed);
+        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed, ChangeList.at(moment));
     }
 
     private static Placed parent(Placed box, Arrangement arrangement) {

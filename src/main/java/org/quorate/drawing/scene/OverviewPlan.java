@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.shape.Pixels;
+import org.quorate.drawing.state.ChangeList;
 import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -20,6 +22,9 @@ import org.quorate.layout.Rect;
 /// A place has its name at the top, then its switches, then its contents as they lie at the detailed level. The cables of its cards end
 /// on one bundle card above or beside them.
 final class OverviewPlan {
+    static final BoxId CHANGES = BoxId.ROOT.part("changes");
+    /// The space between the places and the list of changes, through which trunks and arrows pass.
+    private static final double BEFORE_CHANGES = 16;
     private static final double PADDING = 3;
     /// The space left of the hosts for power lines, fencing lines and the arrows of a what-if.
     private static final double GUTTER = 18;
@@ -36,15 +41,19 @@ final class OverviewPlan {
     private final boolean isNarrow;
     private final boolean isLow;
     private final Optional<Block> root;
+    /// The size of the list of changes, which is to the right of everything.
+    private final Optional<Rect> list;
 
     /// @param isLow whether bundle cards are beside the cards, which saves height and costs width
-    OverviewPlan(Arrangement arrangement, Cards cards, boolean isLow) {
+    /// @param changes empty if the picture has no such list
+    OverviewPlan(Arrangement arrangement, Cards cards, boolean isLow, ChangeList changes) {
         this.isLow = isLow;
         this.arrangement = arrangement;
         this.cards = cards;
         summary = new Summary(cards);
         isNarrow = cards.detail().depth() == Detail.Depth.RACKS;
         root = arrangement.find(BoxId.ROOT).flatMap(this::contents);
+        list = changes.isEmpty() ? Optional.empty() : Optional.of(new Rect(0, 0, changes.width(), changes.height()));
     }
 
     Arrangement arrangement() {
@@ -62,12 +71,24 @@ final class OverviewPlan {
         Rect all = arrangement.bounds();
         double width = Math.max(all.width(), all.height() * shape);
         double height = Math.max(all.height(), all.width() / shape);
-        return root.map(block -> Math.max(block.width() / width, block.height() / height)).orElse(0.0);
+        return root.map(block -> Math.max(width(block) / width, height(block) / height)).orElse(0.0);
+    }
+
+    private double width(Block places) {
+        return places.width() + besidePlaces();
+    }
+
+    private double height(Block places) {
+        return Math.max(places.height(), list.map(Rect::height).orElse(0.0));
+    }
+
+    private double besidePlaces() {
+        return list.map(size -> BEFORE_CHANGES + size.width()).orElse(0.0);
     }
 
     /// Whether its height, and not its width, sets its least zoom.
     boolean isTallerThan(double shape) {
-        return root.filter(block -> block.width() < shape * block.height()).isPresent();
+        return root.filter(block -> width(block) < shape * block.height()).isPresent();
     }
 
     /// Returns the boxes directly in places, each after the box around it.
@@ -75,9 +96,12 @@ final class OverviewPlan {
         List<Placed> boxes = new ArrayList<>();
         Rect all = arrangement.bounds().scaled(zoom);
         root.ifPresent(block -> {
-            double width = Math.max(block.width(), all.width());
+            double width = Math.max(width(block), all.width());
             double height = Math.max(block.height(), all.height());
-            block.fill(new Rect(all.centerX() - width / 2, all.centerY() - height / 2, width, height), boxes);
+            double left = all.centerX() - width / 2;
+            block.fill(new Rect(left, all.centerY() - height / 2, width - besidePlaces(), height), boxes);
+            list.map(size -> size.moved(left + width - size.width(), all.centerY() - size.height() / 2))
+                    .ifPresent(bounds -> boxes.add(new Placed(new Box(CHANGES, Kind.TRAY, List.of(), 0, true), bounds, BoxId.ROOT, true)));
         });
         return boxes;
     }

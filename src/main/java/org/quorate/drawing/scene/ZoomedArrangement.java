@@ -11,8 +11,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.ChangeList;
 import org.quorate.drawing.state.InstanceBoxes;
-import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -76,7 +76,7 @@ public final class ZoomedArrangement {
     /// The same at 100 %, with each resource on the node that it has at a what-if step.
     public ZoomedArrangement at(Snapshot step) {
         Arrangement after = InstanceBoxes.relocated(arrangement, step);
-        ChangedBoxes changed = ChangedBoxes.at(StandingsReading.at(after, step), arrangement, after, zooms.directory());
+        ChangedBoxes changed = ChangedBoxes.at(step, arrangement, after, zooms.directory());
         return new ZoomedArrangement(zooms.with(after, changed), View.at(1));
     }
 
@@ -117,6 +117,11 @@ public final class ZoomedArrangement {
     /// Returns the changes for which this picture has room.
     public ChangedBoxes changed() {
         return view.isFull() ? zooms.changed() : cards().changed();
+    }
+
+    /// Returns the list of changes, if a box is the card that an overview has for it.
+    public Optional<ChangeList> changeList(Placed box) {
+        return box.id().equals(OverviewPlan.CHANGES) ? Optional.of(zooms.changed().list()) : Optional.empty();
     }
 
     private Cards cards() {
@@ -170,7 +175,9 @@ public final class ZoomedArrangement {
         Rect at = box.bounds().scaled(view.zoom());
         Heading heading = heading(box);
         if (heading.right() < Pixels.SLOT) {
-            return new Rect(at.right() - 3, at.y() - CORNER + 4, CORNER, CORNER).scaled(view.unit());
+            // The box of a network reaches up to the next one in the list.
+            double right = box.kind() == Kind.NETWORK ? Math.min(at.right(), at.x() + heading.width()) : at.right();
+            return new Rect(right - 3, at.y() - CORNER + 4, CORNER, CORNER).scaled(view.unit());
         }
         boolean followsName = box.box().isOpenPlace() || box.kind() == Kind.TRAY || box.kind() == Kind.FENCE_STRIP;
         double left = (followsName ? at.x() + heading.width() : at.right() - portLabelWidth(box)) - heading.right() + 1;

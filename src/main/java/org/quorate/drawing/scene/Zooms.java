@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.ChangeList;
 import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box.Kind;
 import org.quorate.layout.LabelledLayout;
 import org.quorate.model.Diagram;
 import org.quorate.model.Topology;
@@ -22,6 +24,7 @@ final class Zooms {
     private static final double STEP = 1.08;
     private static final int MOST_VARIANTS = 8;
     private static final int MOST_OVERVIEWS = 40;
+    private static final int MANY_NODES = 24;
 
     private final Arrangement arrangement;
     private final Topology topology;
@@ -117,7 +120,8 @@ final class Zooms {
                 continue;
             }
             if (leastZoom(detail, view) <= view.zoom()) {
-                return plan(detail, view);
+                OverviewPlan listing = plan(detail, view, isCrowded(detail));
+                return listing.leastZoom(view.shape()) <= view.zoom() ? listing : plan(detail, view);
             }
             tried.add(detail);
         }
@@ -140,13 +144,25 @@ final class Zooms {
         return details;
     }
 
-    /// Returns the usual plan if it fits, and else the one that needs the least zoom.
+    /// Whether a picture counts its services, or has so many nodes that a reader must search for the changes.
+    private boolean isCrowded(Detail detail) {
+        return !detail.names(Kind.SERVICE) || facts.nodes().all().size() > MANY_NODES;
+    }
+
+    /// A picture needs the list of changes if it only marks them, or if it is crowded and a resource stays down.
     private OverviewPlan plan(Detail detail, View view) {
-        OverviewPlan usual = plan(detail, false);
+        boolean hidesOutage = changed.list().hasOutage() && isCrowded(detail);
+        return plan(detail, view, hidesOutage || detail.changes() == Detail.Changes.MARKED);
+    }
+
+    /// Returns the usual plan if it fits, and else the one that needs the least zoom.
+    private OverviewPlan plan(Detail detail, View view, boolean listsChanges) {
+        ChangeList list = listsChanges ? changed.list() : ChangeList.NONE;
+        OverviewPlan usual = plan(detail, false, list);
         if (usual.leastZoom(view.shape()) <= view.zoom() || !usual.isTallerThan(view.shape())) {
             return usual;
         }
-        OverviewPlan low = plan(detail, true);
+        OverviewPlan low = plan(detail, true, list);
         return low.leastZoom(view.shape()) < usual.leastZoom(view.shape()) ? low : usual;
     }
 
@@ -168,8 +184,9 @@ final class Zooms {
         return names;
     }
 
-    private OverviewPlan plan(Detail detail, boolean isLow) {
-        return plans.computeIfAbsent(List.of(detail, isLow), _ -> new OverviewPlan(arrangement, cards(detail), isLow));
+    private OverviewPlan plan(Detail detail, boolean isLow, ChangeList list) {
+        return plans.computeIfAbsent(List.of(detail, isLow, list.isEmpty()),
+                _ -> new OverviewPlan(arrangement, cards(detail), isLow, list));
     }
 
     /// @param view at no less than the least zoom of the plan
