@@ -3,6 +3,7 @@ package org.quorate.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -14,10 +15,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.action.Command;
+import org.quorate.app.view.cluster.ClusterView;
+import org.quorate.cases.Farm;
+import org.quorate.layout.Rect;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
 
 /// What the panels show on a screen of 1280 by 720.
 @ExtendWith(WindowExtension.class)
@@ -106,6 +113,37 @@ class SmallWindowTest {
                 .extracting(line -> line.getText().strip()).anyMatch(line -> line.startsWith("node2 addr="))
                 .noneMatch(line -> line.startsWith("node1 "));
         assertThat(((Text) script.lookup(".paragraph-text .text")).getFont().getFamily()).isEqualTo("JetBrains Mono");
+    }
+
+    @Test
+    void aRackFailureLeavesTheRoomToTheDiagramAndTheServices(TestWindow window) throws Exception {
+        window.open(Farm.design());
+        window.select(window.design().topology().named(Rack.class, "rack-3").orElseThrow().id());
+        window.run(Command.FAIL_SELECTION);
+        // Settling would wait for the advice, which takes long in a design of this size.
+        Frames.until(() -> window.labels("#consequences .instance-name").contains("pgsql"));
+        Frames.pass();
+        Node lanes = window.lookup("#timeline-lanes").query();
+
+        assertThat(lanes.isVisible()).isFalse();
+        assertThat(window.lookup("#timeline").query().getLayoutBounds().getHeight()).isLessThan(60);
+        assertThat(window.labels("#consequences .instance-name")).contains("mysql");
+
+        window.run(Command.VIEW_CLUSTER);
+        Frames.until(() -> !window.lookup("#cluster-view").queryAs(ClusterView.class).model().isBusy());
+        Frames.pass();
+        assertClusterNodesAreInView(window);
+
+        window.fire("#timeline-fold");
+        Frames.pass();
+        assertThat(lanes.isVisible()).isTrue();
+        assertClusterNodesAreInView(window);
+    }
+
+    private static void assertClusterNodesAreInView(TestWindow window) {
+        ClusterView view = window.lookup("#cluster-view").queryAs(ClusterView.class);
+        List<ElementId> nodes = window.design().topology().all(ClusterNode.class).map(ClusterNode::id).toList();
+        Frames.after(() -> assertThat(view.boundsOf(nodes).orElseThrow()).matches(new Rect(0, 0, view.getWidth(), view.getHeight())::contains));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.app.view;
 
+import java.util.Optional;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.state.Framing;
 import org.quorate.app.view.canvas.state.Viewport;
@@ -18,12 +19,13 @@ public final class DiagramLens implements Lens {
     private final boolean centred;
     private final Framing framing;
     private Rect content = new Rect(0, 0, 0, 0);
+    private Optional<Rect> core = Optional.empty();
 
     /// @param centred whether a diagram that is smaller than the view is in its middle, instead of at the top left
     DiagramLens(Runnable changed, boolean centred) {
         this.centred = centred;
         this.changed = changed;
-        framing = new Framing(this::content, this::fitting, _ -> changed.run());
+        framing = new Framing(this::content, this::fittingWhole, _ -> changed.run());
     }
 
     @Override
@@ -37,7 +39,9 @@ public final class DiagramLens implements Lens {
     }
 
     /// @param isHeld whether a drag is under way
-    void update(Rect diagram, double width, double height, boolean isHeld) {
+    void update(Optional<? extends LaidOut> shown, double width, double height, boolean isHeld) {
+        Rect diagram = shown.map(LaidOut::bounds).orElse(new Rect(0, 0, 0, 0));
+        core = shown.flatMap(LaidOut::core);
         Rect before = content;
         content = new Rect(diagram.x() - MARGIN, diagram.y() - (diagram.y() < 0 ? 4 : MARGIN), diagram.width() + 2 * MARGIN,
                 diagram.height() + 2 * MARGIN);
@@ -77,6 +81,11 @@ public final class DiagramLens implements Lens {
 
     void fit(Rect area) {
         framing.look(fitting(viewport(), area));
+    }
+
+    private Viewport fittingWhole(Viewport viewport, Rect all) {
+        Viewport fitted = fitting(viewport, all);
+        return core.map(area -> limited(fitted.centred(area.centerX(), area.centerY()))).orElse(fitted);
     }
 
     private Viewport fitting(Viewport viewport, Rect area) {

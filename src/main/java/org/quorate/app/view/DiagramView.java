@@ -154,7 +154,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         double width = Math.max(1, getWidth());
         Optional<D> diagram = model().diagram();
         double height = Math.max(1, getHeight());
-        lens.update(diagram.map(LaidOut::bounds).orElse(new Rect(0, 0, 0, 0)), width, height, pointer().isPressed());
+        lens.update(diagram, width, height, pointer().isPressed());
         if (!fitted && diagram.isPresent() && width > 1) {
             fitted = true;
             lens.fit();

@@ -159,6 +159,12 @@ public final class ClusterDiagram implements LaidOut {
         return bounds;
     }
 
+    /// Returns the cluster nodes of the first band.
+    @Override
+    public Optional<Rect> core() {
+        return layout.rows().stream().limit(2).flatMap(row -> row.members().stream()).map(Spot::bounds).reduce(Rect::union);
+    }
+
     @Override
     public Optional<Rect> boundsOf(Collection<ElementId> ids) {
         Set<ElementId> wanted = Set.copyOf(ids);

@@ -84,7 +84,8 @@ final class NodeLook {
             sketch.card(at.moved(3, -3), 3, Token.HOST, border, 1);
         }
         boolean changed = activity != NodeActivity.NORMAL && activity != NodeActivity.DISABLED && !activity.isFailed();
-        sketch.card(at, 3, changed ? Token.WARNING_SOFT : related ? Token.SEL_ROW : Token.HOST, border, 1);
+        Token tint = activity == NodeActivity.ARRIVED ? Token.RECOVER_SOFT : Token.WARNING_SOFT;
+        sketch.card(at, 3, changed ? tint : related ? Token.SEL_ROW : Token.HOST, border, 1);
         if (activity.isFailed()) {
             NodeSigns.hatch(sketch, at);
         }

@@ -35,6 +35,9 @@ final class NodeSigns {
         if (activity == NodeActivity.DISABLED) {
             return Token.MUTED;
         }
+        if (activity == NodeActivity.ARRIVED) {
+            return Token.RECOVER;
+        }
         return activity.isFailed() || activity == NodeActivity.SERVICE_DOWN ? Token.ERROR : Token.WARNING;
     }
 

@@ -13,6 +13,11 @@ public interface LaidOut {
 
     Rect bounds();
 
+    /// Returns the area that Fit keeps in view if the whole diagram is too large. Empty: its upper left corner.
+    default Optional<Rect> core() {
+        return Optional.empty();
+    }
+
     /// Returns the area of the visible boxes that show some objects.
     Optional<Rect> boundsOf(Collection<ElementId> ids);
 }

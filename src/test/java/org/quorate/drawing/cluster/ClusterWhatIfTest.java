@@ -12,7 +12,10 @@ import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.state.Shield;
+import org.quorate.drawing.state.Standing;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
@@ -67,6 +70,15 @@ class ClusterWhatIfTest {
             assertThat(steps.stream().map(step -> node(step, name).holder().orElseThrow()).distinct()).hasSize(2).startsWith("node1");
             assertThat(node(steps.getLast(), name).activity()).isEqualTo(NodeActivity.ARRIVED);
         }
+    }
+
+    @Test
+    void aMoveHasTheColourOfTheOtherViews() {
+        List<Ink> inks = new ClusterDrawing(failing(Host.class, "node1").getLast(), Set.of()).list().groups().stream()
+                .filter(group -> group.name().endsWith(NodeActivity.ARRIVED.label())).flatMap(group -> group.shapes().stream())
+                .map(Shape::ink).toList();
+
+        assertThat(inks).contains(Standing.State.MOVED.ink(), Standing.State.MOVED.ground());
     }
 
     @Test

@@ -114,6 +114,8 @@ public final class WhatIfMode implements Mode {
         this.dialogs = dialogs;
         playthrough = new Playthrough(session, tasks, checkers);
         timeline = new TimelineBar(playthrough);
+        TimelineFolding folding = new TimelineFolding(timeline, views, canvas);
+        session.listen((_, _) -> folding.request());
         events = new EventMenu(session, playthrough, dialogs);
         probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);
         combinations = new CombinationsPane(playthrough, tasks, dialogs, new DoubtNote(doubts));

@@ -20,6 +20,7 @@ final class LaneView extends Region {
     /// the lines of a host failure, so that the first click does not move the diagram
     private static final int LEAST_LINES = 4;
     private static final int MOST_LINES = 8;
+    static final double MOST_HEIGHT = AxisPane.HEIGHT + MOST_LINES * LaneRow.HEIGHT;
 
     private final Playthrough playthrough;
     private final AxisPane axisPane = new AxisPane();

@@ -53,6 +53,7 @@ public final class TimelineBar extends VBox implements Playback {
     private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
     private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step forward", () -> step(1));
     private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Skip to end", this::end);
+    private final Button fold = Buttons.icon("timeline-fold", "mdi2c-chevron-down", "Show or hide the timeline", this::toggleLanes);
     private final VBox told = new VBox(words, detail) {
         /// An HBox asks with the least width, at which each letter has a line.
         @Override
@@ -63,6 +64,9 @@ public final class TimelineBar extends VBox implements Playback {
     private final StackPane ownRow = new StackPane();
     private final LaneView lanes;
     private final HBox body = new HBox();
+    private boolean isFolded;
+    /// Whether the user has folded or unfolded the lanes.
+    private boolean isChosen;
     private MoveLines said = new MoveLines(List.of(), "");
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
 
@@ -89,7 +93,7 @@ public final class TimelineBar extends VBox implements Playback {
         told.setPrefWidth(0);
         time.setMinWidth(USE_PREF_SIZE);
         HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
-                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
+                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told, fold);
         head.getStyleClass().add("timeline-head");
         HBox.setHgrow(lanes, Priority.ALWAYS);
         body.getChildren().add(lanes);
@@ -121,6 +125,33 @@ public final class TimelineBar extends VBox implements Playback {
         } else if (!told.getChildren().contains(words)) {
             told.getChildren().addFirst(words);
         }
+    }
+
+    /// Reduces the bar to its first row or restores it, unless the user has chosen.
+    public void suggestFolding(boolean folded) {
+        if (!isChosen && folded != isFolded) {
+            fold(folded);
+        }
+    }
+
+    public void forgetChoice() {
+        isChosen = false;
+    }
+
+    /// Returns how much higher the bar can become than it is now.
+    public double possibleGrowth() {
+        return LaneView.MOST_HEIGHT - (lanes.isManaged() ? lanes.getHeight() : 0);
+    }
+
+    private void toggleLanes() {
+        isChosen = true;
+        fold(!isFolded);
+    }
+
+    private void fold(boolean folded) {
+        isFolded = folded;
+        fold.setGraphic(new FontIcon(folded ? "mdi2c-chevron-up" : "mdi2c-chevron-down"));
+        show();
     }
 
     /// Puts something where the steps would be that are kept from view: behind the others, or in the place of all.
@@ -272,11 +303,13 @@ public final class TimelineBar extends VBox implements Playback {
         words.setTooltip(tooltip(said.text()));
         detail.setTooltip(tooltip(detail.getText()));
         lanes.setAccessibleText("%s %s %s".formatted(time.getText(), said.text(), detail.getText()));
-        lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);
+        boolean hasLanes = body.getChildren().size() == 1 || playthrough.moments().size() > 1;
+        lanes.setVisible(hasLanes && !isFolded);
+        fold.setDisable(!hasLanes);
         boolean kept = body.getChildren().size() > 1 && playthrough.isAtEnd();
         step.setDisable(kept);
         last.setDisable(kept);
-        play.setDisable(!lanes.isVisible());
+        play.setDisable(!hasLanes);
         lanes.setManaged(lanes.isVisible());
         lanes.show();
     }

@@ -465,6 +465,13 @@ public final class CanvasModel {
         return View.at(centred.zoom()).isFull() ? centred.panned(0, Math.min(0, MOST_ABOVE - centred.screenY(all.y()))) : centred;
     }
 
+    /// Whether the design in normal operation names all its services, if it is fitted to a screen.
+    public boolean namesAllIn(double width, double height) {
+        Viewport fitted = Viewport.of(width, height).fitting(normal.arrangement().bounds(), 1);
+        View whole = View.at(fitted.zoom()).in(fitted.shape());
+        return normal.seen(View.at(1)).showing(ShownDevices.NONE).at(whole).detail().names(Box.Kind.SERVICE);
+    }
+
     /// Whether all of an area is in view.
     public boolean shows(Rect area) {
         return viewport().visible().contains(area);
