@@ -60,6 +60,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         Runnable setUpFencing = () -> work.actions().run(Command.FENCE_ALL);
         GuardedFix guardedFix =
                 new GuardedFix(work.session(), new Newest(work.tasks()), work.checker(), requests.remedy(), requests.preview());
+        work.session().listenReplaced(guardedFix.work()::forget);
         return new Panels(new PalettePanel(target, () -> work.actions().run(Command.INSERT_WORKLOAD)),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix::ofFinding,

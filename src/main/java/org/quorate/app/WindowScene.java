@@ -23,9 +23,11 @@ import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.ViewSwitch;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.widget.control.AltGraph;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.shape.Token;
@@ -107,6 +109,7 @@ final class WindowScene {
         StatusItems status = new StatusItems(work.session(), work.selection(), todo,
                 () -> area.canvas().model().links().selected().map(Link::caption));
         Modes modes = parts.modes().all();
+        new PendingMark(Freshness.worse(parts.modes().whatIf().freshness(), parts.modes().compare().freshness())).apply(status.entries());
         modes.listen(() -> status.lend(modes.status()));
         return new StatusBar(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW)), status.entries(),
                 status.right(), area.frame().regionsShownProperty(), work.tasks());

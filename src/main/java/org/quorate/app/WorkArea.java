@@ -18,6 +18,7 @@ import org.quorate.app.panel.status.Destination;
 import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.LinkPick;
@@ -39,6 +40,7 @@ import org.quorate.model.Scenario;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.CheckResult;
 
 /// The views and the panels in their frame, and the navigation between them.
 final class WorkArea {
@@ -70,6 +72,7 @@ final class WorkArea {
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
                 table, goals), work.selection());
         work.check().listen(this::showFindings);
+        views.followOverlay(work.check().freshness());
         views.all().forEach(view -> view.onServiceAdded(this::askForRequiredParameter));
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
@@ -214,8 +217,10 @@ final class WorkArea {
     }
 
     private void showFindings() {
-        work.check().value().filter(_ -> !work.check().isStale())
-                .ifPresent(result -> views.all().forEach(view -> view.showFindings(result.findings())));
+        if (work.check().freshness().getValue() != Freshness.PENDING) {
+            List<Finding> findings = work.check().value().map(CheckResult::findings).orElse(List.of());
+            views.all().forEach(view -> view.showFindings(findings));
+        }
     }
 
     private void choose(List<ElementId> ids) {

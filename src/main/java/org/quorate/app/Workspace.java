@@ -41,6 +41,7 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
     static Workspace of(Program program) {
         DesignSession session = new DesignSession(Design.EMPTY, program.clock());
         Tasks tasks = program.tasks();
+        session.listenReplaced(tasks::designReplaced);
         DesignStore store = new DesignStore(session);
         BooleanProperty seen = new SimpleBooleanProperty();
         FindingsVisibility sight = new FindingsVisibility();

@@ -7,10 +7,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import javafx.animation.PauseTransition;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.LongWork;
+import org.quorate.app.task.Freshness;
 import org.quorate.designfile.FailureText;
 import org.quorate.model.Design;
 
@@ -19,14 +21,11 @@ import org.quorate.model.Design;
 /// The computation starts when the design has rested for the delay. A later change cancels it;
 /// until the new result is there the old one stays, marked as stale. What does not concern the value (an input
 /// that is the same object as before) starts nothing, and nothing is computed while nobody needs it. Belongs to the JavaFX
-/// thread, the computation apart.
+/// thread, the computation apart. The value is dropped when the design is replaced, and when a computation fails.
 ///
 /// @param <I> the part of the design that it follows from
 /// @param <T> the value
 public final class Derived<I, T> {
-
-    /// How long a stale value is shown as if it were the present one. Most are replaced sooner, and would only flicker.
-    public static final javafx.util.Duration PATIENCE = javafx.util.Duration.millis(200);
 
     private final DesignSession session;
     private final Function<Design, I> input;
@@ -36,6 +35,7 @@ public final class Derived<I, T> {
     private final ObservableValue<Boolean> needed;
     private final PauseTransition rest;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final ReadOnlyObjectWrapper<Freshness> freshness = new ReadOnlyObjectWrapper<>(Freshness.ABSENT);
     private @Nullable T value;
     private @Nullable I wanted;
     /// any other run is cancelled
@@ -61,13 +61,14 @@ public final class Derived<I, T> {
         atOnce = delay.isZero();
         this.rest = new PauseTransition(javafx.util.Duration.millis(delay.toMillis()));
         rest.setOnFinished(event -> start());
+        session.listenReplaced(this::drop);
         session.listen((before, after) -> request());
         wanted = input.apply(session.design());
         needed.subscribe(this::start);
         start();
     }
 
-    /// The latest result; empty until the first one.
+    /// The latest result; empty until the first one for this design.
     public Optional<T> value() {
         return Optional.ofNullable(value);
     }
@@ -80,6 +81,11 @@ public final class Derived<I, T> {
     /// Whether a newer value is being computed.
     public boolean isStale() {
         return stale && needed.getValue();
+    }
+
+    /// Whether the latest result may still be shown.
+    public ObservableValue<Freshness> freshness() {
+        return freshness.getReadOnlyProperty();
     }
 
     /// Why the latest computation gave no value; empty when it did.
@@ -116,13 +122,26 @@ public final class Derived<I, T> {
         }
     }
 
+    private void drop() {
+        value = null;
+        wanted = null;
+        failure = null;
+        failureText = null;
+        setStale(true);
+    }
+
+    private void setStale(boolean isStale) {
+        stale = isStale;
+        freshness.set(!stale ? Freshness.CURRENT : value == null ? Freshness.ABSENT : Freshness.PENDING);
+    }
+
     private void request() {
         I next = input.apply(session.design());
         if (next != wanted) {
             wanted = next;
             newest = null;
             due = true;
-            stale = true;
+            setStale(true);
             listeners.forEach(Runnable::run);
             if (!atOnce) {
                 rest.playFromStart();
@@ -138,7 +157,7 @@ public final class Derived<I, T> {
         }
         due = false;
         I snapshot = wanted;
-        stale = true;
+        setStale(true);
         Object run = new Object();
         newest = run;
         running++;
@@ -161,10 +180,10 @@ public final class Derived<I, T> {
             start();
         }
         if (run == newest && snapshot == wanted) {
-            value = result == null ? value : result;
+            value = result;
             failure = broken;
             failureText = null;
-            stale = false;
+            setStale(false);
             listeners.forEach(Runnable::run);
         }
     }

@@ -36,6 +36,7 @@ public final class DesignSession {
     private final InstantSource clock;
     private final List<DesignListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> replacedListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> unchangedListeners = new CopyOnWriteArrayList<>();
     private final Map<Design, Design> amendments = new IdentityHashMap<>();
     private final RecentFacts recent = new RecentFacts();
@@ -210,6 +211,7 @@ public final class DesignSession {
     /// @param saved what was saved last; empty: nothing was, or it is not known
     public void replace(Design opened, Optional<Design> saved, Optional<XmlElement> now) {
         change(() -> {
+            boolean isAnother = opened.topology() != design().topology();
             status = now;
             startsFresh = false;
             read = opened;
@@ -217,6 +219,9 @@ public final class DesignSession {
             recent.clear();
             history = new History(opened, saved.orElse(Design.EMPTY));
             savedKnown = saved.isPresent();
+            if (isAnother) {
+                replacedListeners.forEach(Runnable::run);
+            }
             return true;
         });
         tellSaved();
@@ -327,6 +332,11 @@ public final class DesignSession {
     public Subscription listen(DesignListener listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
+    }
+
+    /// Hears when another design is opened or the design is closed, before any [DesignListener] does. The listener only drops results.
+    public void listenReplaced(Runnable listener) {
+        replacedListeners.add(listener);
     }
 
     /// Hears when the design becomes the one in the file by saving or opening.

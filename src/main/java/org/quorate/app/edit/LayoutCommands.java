@@ -8,6 +8,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.layout.Arrangement;
@@ -26,12 +27,14 @@ public final class LayoutCommands {
     private final Tasks tasks;
     private final Dialogs dialogs;
     private final CanvasModel canvas;
+    private Optional<RunningTask> layering = Optional.empty();
 
     public LayoutCommands(DesignSession session, Tasks tasks, Dialogs dialogs, CanvasModel canvas) {
         this.session = session;
         this.tasks = tasks;
         this.dialogs = dialogs;
         this.canvas = canvas;
+        session.listenReplaced(() -> layering.ifPresent(RunningTask::cancel));
     }
 
     public void bind(Actions actions) {
@@ -69,11 +72,12 @@ public final class LayoutCommands {
     private void layer() {
         Design design = session.design();
         Arrangement packed = canvas.picture().arrangement();
-        tasks.run("Computing layered layout", progress -> LayeredLayout.arrange(design.topology(), packed, design.diagram(), share -> {
+        RunningTask task = tasks.run("Computing layered layout", progress -> LayeredLayout.arrange(design.topology(), packed, design.diagram(), share -> {
             progress.at(share);
             return !progress.isCancelled();
         }), laid -> laid.ifPresent(diagram -> arrived(design, diagram)),
                 failure -> dialogs.tell("The layout failed.", String.valueOf(failure.getMessage())));
+        layering = Optional.of(task);
     }
 
     /// A layout of a design that has changed meanwhile would leave out what is new.

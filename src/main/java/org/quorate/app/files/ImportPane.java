@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -21,8 +23,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.model.Design;
@@ -51,6 +55,7 @@ final class ImportPane extends HBox {
     private final Map<Integer, TableForm> forms = new HashMap<>();
     private final Label summary = Labels.wrapped("", "strong");
     private final PreviewList preview = new PreviewList(this::include);
+    private final ObjectProperty<Freshness> freshness = new SimpleObjectProperty<>(Freshness.CURRENT);
     private final ComboBox<String> cluster = new ComboBox<>();
     private final HBox clusterChoice = new HBox(8, new Label("Cluster to import"), cluster);
     private Optional<Outcome> shown = Optional.empty();
@@ -68,6 +73,7 @@ final class ImportPane extends HBox {
         getStyleClass().add("csv-import");
         summary.setId("csv-summary");
         summary.setMinHeight(USE_PREF_SIZE);
+        new PendingMark(freshness).dim(preview);
         VBox.setVgrow(preview, Priority.ALWAYS);
         cluster.setId("csv-cluster");
         cluster.setAccessibleText("Cluster to import");
@@ -186,6 +192,7 @@ final class ImportPane extends HBox {
             show(outcome(wanted));
         } else {
             summary.setText("Updating the preview…");
+            freshness.set(Freshness.PENDING);
             tasks.run("Previewing the import", _ -> outcome(wanted), this::show, failure -> summary.setText(failure.getMessage()));
         }
     }
@@ -198,6 +205,7 @@ final class ImportPane extends HBox {
     private void show(Outcome outcome) {
         if (outcome.tables().equals(ofCluster())) {
             shown = Optional.of(outcome);
+            freshness.set(Freshness.CURRENT);
             summary.setText(obstacle().orElseGet(() -> summary(outcome.result(), outcome.rows())));
             preview.show(outcome.tables(), outcome.result().problems(), outcome.rows());
         }

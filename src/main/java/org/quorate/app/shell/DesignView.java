@@ -3,10 +3,12 @@ package org.quorate.app.shell;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.Region;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.drawing.TitleBlock;
@@ -85,6 +87,11 @@ public interface DesignView {
     ViewPicture picture();
 
     void print(Dialogs dialogs, TitleBlock title);
+
+    /// Returns whether the view shows the present design yet.
+    default ObservableValue<Freshness> freshness() {
+        return Freshness.always();
+    }
 
     /// Returns whether background work will still change the view.
     default boolean isBusy() {

@@ -3,6 +3,7 @@ package org.quorate.app.shell;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.scene.layout.Region;
+import org.quorate.app.widget.control.PendingMark;
 
 /// Something that stands in a region of the window under a tab.
 public interface Panel {
@@ -31,6 +32,11 @@ public interface Panel {
     /// Whether it needs more width than the other panels at the right.
     default boolean isWide() {
         return false;
+    }
+
+    /// The mark for a panel that as a whole shows a result of background work. Its region applies the mark.
+    default Optional<PendingMark> pending() {
+        return Optional.empty();
     }
 
     /// Takes the keyboard focus.

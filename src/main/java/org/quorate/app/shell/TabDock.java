@@ -11,6 +11,7 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,6 +26,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 
 /// Panels in one region, one of them shown, under a strip of tabs. It can be folded to the strip.
 final class TabDock extends VBox {
@@ -142,7 +144,16 @@ final class TabDock extends VBox {
         if (filled) {
             content.getChildren().setAll(panel.content());
             accessory.getChildren().setAll(panel.accessory().stream().toList());
+            panel.pending().ifPresent(this::markShown);
         }
+    }
+
+    private void markShown(PendingMark pending) {
+        pending.apply(content.getChildren().getFirst());
+        accessory.getChildren().forEach(pending::apply);
+        Label sign = pending.sign();
+        StackPane.setAlignment(sign, Pos.BOTTOM_RIGHT);
+        content.getChildren().add(sign);
     }
 
     private ToggleButton tab(Panel panel) {
@@ -156,6 +167,7 @@ final class TabDock extends VBox {
         tab.addEventHandler(KeyEvent.KEY_PRESSED, this::walk);
         panel.count().ifPresent(count -> {
             Label badge = Labels.of("", "count-badge");
+            panel.pending().ifPresent(pending -> pending.apply(badge));
             count.subscribe(number -> {
                 badge.setText(String.valueOf(number));
                 tab.setGraphic(number.intValue() > 0 ? badge : null);

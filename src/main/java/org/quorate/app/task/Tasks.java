@@ -2,6 +2,9 @@ package org.quorate.app.task;
 
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import javafx.beans.property.IntegerProperty;
+import javafx.beans.property.ReadOnlyIntegerProperty;
+import javafx.beans.property.SimpleIntegerProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.quorate.analysis.LongWork;
@@ -14,6 +17,7 @@ public final class Tasks {
     private final Executor foreground;
     private final ObservableList<RunningTask> running = FXCollections.observableArrayList();
     private final ObservableList<RunningTask> view = FXCollections.unmodifiableObservableList(running);
+    private final IntegerProperty designNumber = new SimpleIntegerProperty();
 
     /// @param background where work runs
     /// @param foreground brings results back to the JavaFX thread
@@ -28,6 +32,16 @@ public final class Tasks {
 
     public Executor foreground() {
         return foreground;
+    }
+
+    /// Records that the window has another design, for which no earlier result of a [Newest] holds.
+    public void designReplaced() {
+        designNumber.set(designNumber.get() + 1);
+    }
+
+    /// Counts the designs of the window.
+    ReadOnlyIntegerProperty designNumber() {
+        return designNumber;
     }
 
     /// What is under way, the oldest first.

@@ -6,8 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.value.ObservableValue;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.finding.Finding;
@@ -43,6 +45,8 @@ public abstract class DiagramModel<D extends LaidOut> {
     protected abstract void forget();
 
     public abstract boolean isBusy();
+
+    public abstract ObservableValue<Freshness> freshness();
 
     public DesignSession session() {
         return session;

@@ -3,6 +3,7 @@ package org.quorate.app.view;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
@@ -15,6 +16,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.ViewFoot;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.Printing;
 import org.quorate.app.view.canvas.ZoomButtons;
@@ -262,6 +264,11 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     public void print(Dialogs dialogs, TitleBlock title) {
         model().diagram().map(this::printed)
                 .ifPresent(list -> new Printing(list, title).print(dialogs, getScene() == null ? null : getScene().getWindow()));
+    }
+
+    @Override
+    public ObservableValue<Freshness> freshness() {
+        return model().freshness();
     }
 
     @Override

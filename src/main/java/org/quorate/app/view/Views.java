@@ -4,14 +4,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.DesignView;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.view.canvas.state.Probe;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.ElementId;
 
 /// Shows one view at a time. A view that is not shown leaves the scene, so it paints nothing.
@@ -20,6 +27,8 @@ public final class Views extends BorderPane {
     private final List<DesignView> all;
     private final Selection selection;
     private final ReadOnlyObjectWrapper<DesignView> shown;
+    private final ObjectProperty<ObservableValue<Freshness>> overlays = new SimpleObjectProperty<>(Freshness.always());
+    private final Label sign;
     private boolean pinned;
     private Map<Command, Runnable> substitutes = Map.of();
 
@@ -29,12 +38,35 @@ public final class Views extends BorderPane {
         this.selection = selection;
         shown = new ReadOnlyObjectWrapper<>(all.getFirst());
         all.forEach(view -> view.node().setMinSize(0, 0));
+        for (DesignView view : all) {
+            PendingMark pending = new PendingMark(view.freshness());
+            pending.apply(view.node());
+            view.foot().ifPresent(pending::apply);
+        }
+        sign = new PendingMark(Freshness.worse(shown.flatMap(DesignView::freshness), overlays.flatMap(each -> each))).sign();
+        sign.setManaged(false);
+        sign.setViewOrder(-1);
+        sign.visibleProperty().subscribe(this::requestLayout);
+        getChildren().add(sign);
         shown.subscribe(view -> {
             // The bar is added last, so that its layout follows that of the diagram.
             setBottom(null);
             setCenter(view.node());
             setBottom(view.foot().orElse(null));
         });
+    }
+
+    /// Adds a result that the views draw over the design, such as the findings. They say when it is pending.
+    public void followOverlay(ObservableValue<Freshness> freshness) {
+        overlays.set(Freshness.worse(overlays.get(), freshness));
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        Region view = shown().node();
+        sign.autosize();
+        sign.relocate(view.getWidth() - sign.getWidth(), view.getHeight() - sign.getHeight());
     }
 
     public List<DesignView> all() {

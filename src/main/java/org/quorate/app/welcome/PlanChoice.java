@@ -15,6 +15,7 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.LabelledChoice;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.blueprint.Distributions;
@@ -45,6 +46,7 @@ public final class PlanChoice {
         this.checker = checker;
         trial = new Newest(tasks);
         picture = new MiniatureView(theme);
+        new PendingMark(trial.freshness()).dim(picture, verdict);
         verdict.setId("plan-verdict");
         form.listen(this::look);
         infrastructure.listen(this::look);

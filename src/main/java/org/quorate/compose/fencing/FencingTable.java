@@ -54,6 +54,10 @@ public final class FencingTable implements Table<FencingTable> {
         return new FencingTable(setup, Optional.of(predicted), pduAddresses);
     }
 
+    public FencingTable withoutCoverage() {
+        return new FencingTable(setup, Optional.empty(), pduAddresses);
+    }
+
     public FencingSetup setup() {
         return setup;
     }

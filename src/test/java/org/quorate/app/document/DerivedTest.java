@@ -11,10 +11,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.LongWork;
+import org.quorate.app.task.Freshness;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Site;
@@ -67,6 +69,34 @@ class DerivedTest {
         assertThat(slow.failure()).isEmpty();
         background.remove().run();
         assertThat(slow.value().orElseThrow()).hasSize(3);
+    }
+
+    @Test
+    void aValueIsPendingAfterAnEditAndGoneWithItsDesign() {
+        background.remove().run();
+        session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a")));
+        assertThat(derived.freshness().getValue()).isEqualTo(Freshness.PENDING);
+        assertThat(derived.value()).contains("before");
+
+        session.replace(Design.EMPTY, Optional.empty(), Optional.empty());
+        background.remove().run();
+        assertThat(derived.freshness().getValue()).isEqualTo(Freshness.ABSENT);
+        assertThat(derived.value()).isEmpty();
+        background.remove().run();
+        assertThat(derived.freshness().getValue()).isEqualTo(Freshness.CURRENT);
+    }
+
+    @Test
+    void aFailureLeavesNoOlderValue() {
+        background.clear();
+        Derived<Design, String> breaking = new Derived<>(session, design -> design, _ -> beside.get().strip(), background::add,
+                Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
+        background.remove().run();
+        beside.set(null);
+        breaking.refresh();
+        background.remove().run();
+        assertThat(breaking.failure()).isPresent();
+        assertThat(breaking.value()).isEmpty();
     }
 
     @Test

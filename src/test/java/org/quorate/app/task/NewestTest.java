@@ -15,7 +15,8 @@ class NewestTest {
     private final Deque<Runnable> foreground = new ArrayDeque<>();
     private final List<String> begun = new ArrayList<>();
     private final List<String> shown = new ArrayList<>();
-    private final Newest newest = new Newest(new Tasks(background::add, foreground::add));
+    private final Tasks tasks = new Tasks(background::add, foreground::add);
+    private final Newest newest = new Newest(tasks);
 
     private void start(String name) {
         newest.run(() -> {
@@ -56,6 +57,20 @@ class NewestTest {
         background.remove().run();
         foreground.remove().run();
         assertThat(shown).containsExactly("two");
+    }
+
+    @Test
+    void aResultThatWasBegunForAnotherDesignIsNotToBeShown() {
+        start("one");
+        assertThat(newest.freshness().getValue()).isEqualTo(Freshness.PENDING);
+        tasks.designReplaced();
+        background.remove().run();
+        foreground.remove().run();
+        start("two");
+        assertThat(newest.freshness().getValue()).isEqualTo(Freshness.ABSENT);
+        background.remove().run();
+        foreground.remove().run();
+        assertThat(newest.freshness().getValue()).isEqualTo(Freshness.CURRENT);
     }
 
     @Test

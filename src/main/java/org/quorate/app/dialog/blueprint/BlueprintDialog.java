@@ -24,6 +24,7 @@ import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.blueprint.Addition;
 import org.quorate.blueprint.BlueprintException;
 import org.quorate.model.Design;
@@ -51,7 +52,7 @@ final class BlueprintDialog extends VBox {
         previewing = new Newest(window.tasks());
         cards = new WorkloadCards(choice, this::rebuild);
         platforms = new PlatformButtons(choice, this::rebuild);
-        preview = new PreviewPane(window.theme().getValue());
+        preview = new PreviewPane(window.theme().getValue(), new PendingMark(previewing.freshness()));
         setId("blueprint-dialog");
         getStyleClass().add("sheet");
         getStylesheets().add(Objects.requireNonNull(BlueprintDialog.class.getResource("blueprint.css")).toExternalForm());

@@ -11,6 +11,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.finding.Severity;
@@ -25,7 +26,7 @@ final class PreviewPane extends VBox {
     private final StackPane pictures;
     private final VBox lines = new VBox(7);
 
-    PreviewPane(Theme theme) {
+    PreviewPane(Theme theme, PendingMark pending) {
         cluster = new FittedDrawing(theme);
         services = new FittedDrawing(theme);
         VBox diagram = new VBox(Labels.of("Cluster", "muted"), cluster, Labels.of("Services", "muted"), services);
@@ -39,6 +40,7 @@ final class PreviewPane extends VBox {
         views.add("blueprint-diagram", "Diagram", () -> diagram.setVisible(true)).setSelected(true);
         views.add("blueprint-commands", "pcs commands", () -> diagram.setVisible(false));
         HBox head = new HBox(Labels.of("Preview", "strong"), new Spacer(), views);
+        pending.dim(pictures, lines);
         head.setAlignment(Pos.CENTER_LEFT);
         lines.setId("blueprint-results");
         ScrollPane scrolled = new ScrollPane(lines);

@@ -11,6 +11,7 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.compose.cabling.CableRow;
 import org.quorate.compose.cabling.CablingResult;
 import org.quorate.compose.cabling.CablingSetup;
@@ -30,7 +31,7 @@ final class CableDialog {
     private final Newest counting;
     private final Newest simulation;
     private final List<RowControls> rows;
-    private final CablePreview preview = new CablePreview();
+    private final CablePreview preview;
 
     CableDialog(Design design, CablingSetup setup, Tasks tasks, Checker checker) {
         this.setup = setup;
@@ -38,6 +39,7 @@ final class CableDialog {
         findingsBefore = new Lazy<>(() -> checker.check(design).findings());
         counting = new Newest(tasks);
         simulation = new Newest(tasks);
+        preview = new CablePreview(new PendingMark(counting.freshness()));
         rows = setup.proposal().stream().map(row -> new RowControls(setup, row)).toList();
         rows.forEach(row -> row.listen(this::update));
     }

@@ -10,6 +10,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.compose.cabling.CablingResult;
 import org.quorate.compose.cabling.SwitchFailures;
@@ -28,8 +29,9 @@ final class CablePreview extends VBox {
     private final Label notes = Labels.wrapped("", "muted");
     private final VBox verdict = new VBox(6);
 
-    CablePreview() {
+    CablePreview(PendingMark counting) {
         super(8);
+        counting.dim(summary, notes);
         summary.setId("cable-summary");
         notes.setId("cable-notes");
         verdict.setId("cable-verdict");

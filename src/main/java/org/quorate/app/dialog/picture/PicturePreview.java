@@ -12,6 +12,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.picture.Picture;
 import org.quorate.model.Design;
@@ -31,6 +32,7 @@ final class PicturePreview extends VBox {
     PicturePreview(Tasks tasks) {
         super(6);
         drawing = new Newest(tasks);
+        new PendingMark(drawing.freshness()).dim(image);
         image.setId("picture-preview");
         image.setPreserveRatio(true);
         image.setFitWidth(WIDTH);

@@ -10,7 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.event.EventHandler;
 import javafx.scene.control.Button;
@@ -33,11 +35,13 @@ import org.quorate.app.panel.preview.PreviewPanel;
 import org.quorate.app.panel.status.StatusItems;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.diff.Comparison;
 import org.quorate.export.change.ObjectChange;
@@ -65,14 +69,17 @@ public final class CompareMode implements Mode {
     private final BiConsumer<Opened, Opened> report;
     private final BooleanProperty returnable = new SimpleBooleanProperty();
     private final BooleanProperty offered = new SimpleBooleanProperty();
+    private final ObjectProperty<Freshness> freshness = new SimpleObjectProperty<>(Freshness.CURRENT);
+    private final PendingMark pending = new PendingMark(freshness);
     private final DifferenceList byConsequence =
-            new DifferenceList("by-consequence", "By impact", Lines::byConsequence, true, this::choose, foot());
-    private final DifferenceList byObject = new DifferenceList("by-object", "By object", Lines::byObject, false, this::choose, foot());
+            new DifferenceList("by-consequence", "By impact", Lines::byConsequence, true, this::choose, foot(), pending);
+    private final DifferenceList byObject =
+            new DifferenceList("by-object", "By object", Lines::byObject, false, this::choose, foot(), pending);
     private final DifferenceList byLine =
-            new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot());
+            new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot(), pending);
     private final List<DifferenceList> lists = List.of(byConsequence, byObject, byLine);
     private final SummaryTable table = new SummaryTable();
-    private final SummaryPanel summary = new SummaryPanel(table, foot());
+    private final SummaryPanel summary = new SummaryPanel(table, foot(), pending);
     private final ComparisonSlide slide;
     private final EventHandler<KeyEvent> keys = this::pressed;
     private Optional<Compared> compared = Optional.empty();
@@ -124,7 +131,7 @@ public final class CompareMode implements Mode {
         clearing = script.clearing();
         clearing.setOnAction(_ -> compare(false));
         view = new CompareView(window.theme(), script,
-                new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave));
+                new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave), pending);
         session.listen((_, _) -> {
             if (isProposal) {
                 leave();
@@ -148,6 +155,7 @@ public final class CompareMode implements Mode {
         takeBack.managedProperty().bind(offered.not());
         Button report = Buttons.of("Create report…", "mdi2f-file-document-outline", this::report);
         report.setId("compare-report");
+        report.disableProperty().bind(freshness.isNotEqualTo(Freshness.CURRENT));
         HBox foot = new HBox(takeBack, report, new Spacer(), Labels.of("F8: next difference", "muted"));
         foot.getStyleClass().add("compare-foot");
         return foot;
@@ -181,6 +189,10 @@ public final class CompareMode implements Mode {
     @Override
     public boolean isBusy() {
         return work.isPresent();
+    }
+
+    public ObservableValue<Freshness> freshness() {
+        return freshness;
     }
 
     @Override
@@ -333,8 +345,7 @@ public final class CompareMode implements Mode {
     private void compare(boolean fresh) {
         if (fresh) {
             clearing.setSelected(false);
-            compared = Optional.empty();
-            table.clear();
+            clear();
             tell();
         }
         run(source(view.before()), source(view.now()), result -> {
@@ -344,9 +355,22 @@ public final class CompareMode implements Mode {
         });
     }
 
+    /// Removes the result of two other designs from all parts.
+    private void clear() {
+        compared = Optional.empty();
+        whole = Optional.empty();
+        freshness.set(Freshness.CURRENT);
+        returnable.set(false);
+        view.clear();
+        table.clear();
+        slide.clear();
+        lists.forEach(DifferenceList::clear);
+    }
+
     private void run(Version.Source before, Version.Source now, Consumer<Compared> then) {
         work.ifPresent(RunningTask::cancel);
         view.begin();
+        freshness.set(compared.isPresent() ? Freshness.PENDING : Freshness.CURRENT);
         boolean clearsSettings = clearing.isSelected();
         work = Optional.of(tasks.run("Comparing", _ -> {
             Opened later = now.read();
@@ -372,6 +396,7 @@ public final class CompareMode implements Mode {
 
     private void show(Compared result, boolean fresh) {
         compared = Optional.of(result);
+        freshness.set(Freshness.CURRENT);
         Sides sides = new Sides(versions.heading(last.before()), versions.heading(last.now()));
         view.show(result, sides, fresh);
         table.show(result.comparison().summary(), sides);
@@ -456,8 +481,7 @@ public final class CompareMode implements Mode {
             work.ifPresent(RunningTask::cancel);
             work = Optional.empty();
             chosen = Optional.empty();
-            compared = Optional.empty();
-            whole = Optional.empty();
+            clear();
             offer = Optional.empty();
             isProposal = false;
             view.ask(Optional.empty());

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
-import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -29,6 +28,7 @@ import org.quorate.app.view.canvas.ZoomButtons;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.drawing.state.Difference;
 import org.quorate.export.change.ObjectChange;
@@ -41,7 +41,6 @@ final class CompareView extends BorderPane {
     private static final double SHARE = 0.58;
     private static final double SHARE_WHERE_LOW = 0.62;
     private static final double LOW = 700;
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
     private final ComboBox<Version> before = versions("compare-before");
     private final ComboBox<Version> now = versions("compare-now");
@@ -63,7 +62,7 @@ final class CompareView extends BorderPane {
     record Requests(Runnable versions, Consumer<Collection<ElementId>> choose, Runnable looked, Runnable leave) {
     }
 
-    CompareView(ObservableValue<Theme> theme, ScriptPane script, Requests requests) {
+    CompareView(ObservableValue<Theme> theme, ScriptPane script, Requests requests, PendingMark pending) {
         this.script = script;
         this.requests = requests;
         drawings = new ComparedDrawings("compare-canvas", theme, this::looked, requests.choose());
@@ -86,6 +85,7 @@ final class CompareView extends BorderPane {
         setTop(new VBox(head(requests.leave()), question));
         ask(Optional.empty());
         setCenter(split);
+        pending.apply(split);
         setId("compare");
         split.heightProperty().subscribe((before, now) -> {
             if (before.doubleValue() == 0 || before.doubleValue() < LOW != now.doubleValue() < LOW) {
@@ -195,13 +195,18 @@ final class CompareView extends BorderPane {
 
     /// The designs are being read and compared.
     void begin() {
-        pseudoClassStateChanged(STALE, true);
         same.setVisible(false);
+        script.withhold();
+    }
+
+    void clear() {
+        same.setVisible(false);
+        drawings.clear();
+        script.clear();
     }
 
     /// @param fresh whether other designs are compared than before
     void show(Compared compared, Sides sides, boolean fresh) {
-        pseudoClassStateChanged(STALE, false);
         drawings.show(compared.pictures(), sides);
         script.show(compared);
         boolean isSame = compared.comparison().isSame();

@@ -71,7 +71,14 @@ final class ComparedCanvas extends Region {
         extent = whole;
         framing.edited();
         drawing = Optional.of(next);
+        canvas.setVisible(true);
         requestLayout();
+    }
+
+    void clear() {
+        drawing = Optional.empty();
+        canvas.setVisible(false);
+        mark.setVisible(false);
     }
 
     /// Shows all of it as soon as it has a size.

@@ -88,6 +88,14 @@ final class ComparedDrawings extends HBox implements Lens {
         draw();
     }
 
+    void clear() {
+        shown = Optional.empty();
+        beforeTitle.setText("");
+        nowTitle.setText("");
+        one.clear();
+        other.clear();
+    }
+
     private void draw() {
         shown.ifPresent(pictures -> {
             Drawing first = switch (look) {

@@ -34,6 +34,11 @@ final class ComparisonSlide extends BorderPane {
         table.show(compared.comparison().summary(), sides);
     }
 
+    void clear() {
+        drawings.clear();
+        table.clear();
+    }
+
     @Override
     public void requestFocus() {
         table.requestFocus();

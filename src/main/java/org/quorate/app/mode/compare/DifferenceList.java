@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
@@ -18,6 +19,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WrappedCell;
 import org.quorate.export.change.ObjectChange;
 
@@ -29,8 +31,10 @@ final class DifferenceList implements Panel {
     private final Function<Lines, List<Line>> order;
     private final Consumer<ObjectChange> choose;
     private final ListView<Line> list = new ListView<>();
+    private final Label placeholder = Labels.wrapped("Comparing…", "empty-state", "muted");
     private final boolean counted;
     private final VBox content;
+    private final PendingMark pending;
     private final Set<String> toggled = new HashSet<>();
     private final ReadOnlyIntegerWrapper groups = new ReadOnlyIntegerWrapper();
     private Optional<Compared> shown = Optional.empty();
@@ -43,7 +47,8 @@ final class DifferenceList implements Panel {
     /// @param choose is told which difference was selected
     /// @param foot   stands below the list
     DifferenceList(String id, String title, Function<Lines, List<Line>> order, boolean counted, Consumer<ObjectChange> choose,
-            Region foot) {
+            Region foot, PendingMark pending) {
+        this.pending = pending;
         this.id = id;
         this.title = title;
         this.order = order;
@@ -53,7 +58,7 @@ final class DifferenceList implements Panel {
         list.setAccessibleText("Differences " + title.toLowerCase(java.util.Locale.ROOT));
         list.getStyleClass().add("differences");
         list.setCellFactory(_ -> cell());
-        list.setPlaceholder(Labels.wrapped("Comparing…", "empty-state", "muted"));
+        list.setPlaceholder(placeholder);
         list.getSelectionModel().selectedItemProperty().subscribe(this::selected);
         list.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
@@ -93,7 +98,13 @@ final class DifferenceList implements Panel {
 
     void show(Compared compared) {
         shown = Optional.of(compared);
-        list.setPlaceholder(Labels.wrapped("No differences.", "empty-state", "muted"));
+        placeholder.setText("No differences.");
+        show();
+    }
+
+    void clear() {
+        shown = Optional.empty();
+        placeholder.setText("Comparing…");
         show();
     }
 
@@ -173,6 +184,11 @@ final class DifferenceList implements Panel {
     @Override
     public String icon() {
         return "mdi2c-compare";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override

@@ -144,6 +144,21 @@ final class ScriptPane extends VBox {
         write.setDisable(compared.script().text().isEmpty());
     }
 
+    /// Keeps an outdated script from being copied or saved.
+    void withhold() {
+        copy.setDisable(true);
+        write.setDisable(true);
+    }
+
+    void clear() {
+        withhold();
+        shown = Optional.empty();
+        List.of(hands, stops, wrong, unsafe, kept).forEach(label -> tell(label, "", List.of(), List.of()));
+        if (script != null) {
+            script.show(Compared.NOTHING, Highlight.SHELL);
+        }
+    }
+
     private void scrollToChanges(Compared compared) {
         script().scroll(FirstCommand.in(compared.shown().text()) - 2);
     }

@@ -8,6 +8,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.mode.Caption;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.sketch.Sketch;
@@ -43,6 +44,10 @@ final class CaptionBar extends Region {
             buttons.getChildren().add(line);
         }
         getChildren().addAll(text, moves, detail, buttons);
+    }
+
+    void mark(PendingMark pending) {
+        pending.apply(text, moves, detail);
     }
 
     Caption caption() {

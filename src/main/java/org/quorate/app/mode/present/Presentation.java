@@ -26,11 +26,13 @@ import org.quorate.app.mode.Modes;
 import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.WhatIfMode;
 import org.quorate.app.shell.DesignView;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Probe;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.FittedPicture;
@@ -54,6 +56,7 @@ public final class Presentation {
     private final Actions actions;
     private final Host host;
     private final Newest drawing;
+    private final PendingMark pending;
     private final PresentKeys keys;
     private final PresentedPage pageOfMode;
     private final EventHandler<KeyEvent> pressed;
@@ -78,6 +81,7 @@ public final class Presentation {
         this.actions = actions;
         this.host = host;
         drawing = new Newest(tasks);
+        pending = new PendingMark(Freshness.worse(drawing.freshness(), host.whatIf().freshness()));
         keys = new PresentKeys(this, session, selection);
         pageOfMode = new PresentedPage(host.stage(), actions);
         pressed = keys::pressed;
@@ -150,6 +154,8 @@ public final class Presentation {
         DiagramSurface diagram = new DiagramSurface(host.themes());
         PresentButtons buttons = new PresentButtons(this, actions, samples);
         CaptionBar bar = new CaptionBar(buttons.rows());
+        pending.apply(diagram);
+        bar.mark(pending);
         BorderPane page = new BorderPane(diagram, null, null, bar, null);
         page.setId("present");
         diagram.setMinSize(0, 0);
@@ -179,7 +185,7 @@ public final class Presentation {
         }
         screen = null;
         frames = true;
-        drawing.forget();
+        drawing.clear();
         host.stage().removeEventFilter(KeyEvent.KEY_PRESSED, pressed);
         host.stage().removeEventFilter(KeyEvent.KEY_TYPED, typed);
         host.whatIf().startAtFirstStep(false);

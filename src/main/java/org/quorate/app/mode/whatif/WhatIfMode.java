@@ -12,6 +12,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import org.quorate.analysis.Observed;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
@@ -42,6 +43,7 @@ import org.quorate.app.panel.monitor.StatusPanel;
 import org.quorate.app.panel.status.StatusItems;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.CanvasView;
@@ -136,6 +138,8 @@ public final class WhatIfMode implements Mode {
         keys = new WhatIfKeys(frame, timeline, this::leave);
         playthrough.listen(this::show);
         session.listen(this::changed);
+        playthrough.pending().apply(timeline);
+        views.followOverlay(playthrough.freshness());
     }
 
     /// A failure in the status is no prediction, and stands first.
@@ -265,6 +269,10 @@ public final class WhatIfMode implements Mode {
         return playthrough.isBusy() || probe.isBusy() || scenarios.isBusy() || status.isBusy() || why.isBusy();
     }
 
+    public ObservableValue<Freshness> freshness() {
+        return playthrough.freshness();
+    }
+
     /// What crm_mon prints at the moment that is looked at.
     private Prediction prediction(DesignSession session) {
         return playthrough.snapshot().map(snapshot -> new Prediction(List.of(playthrough.outcomes(), playthrough.now()),
@@ -355,6 +363,7 @@ public final class WhatIfMode implements Mode {
             } else if (before.topology().elements().equals(after.topology().elements())) {
                 playthrough.playAgain();
             } else {
+                playthrough.forget();
                 playthrough.play(List.of());
             }
             stopLab();

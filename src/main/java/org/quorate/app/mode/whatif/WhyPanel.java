@@ -17,6 +17,7 @@ import org.quorate.app.panel.explain.WhySection;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WhenVisible;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
@@ -104,6 +105,11 @@ final class WhyPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2h-help-circle-outline";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(playthrough.pending());
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.explain.Explanation;
@@ -44,6 +45,7 @@ public final class WhySection {
     public WhySection(Tasks tasks, Consumer<ElementId> go) {
         this.go = go;
         asking = new Newest(tasks);
+        new PendingMark(asking.freshness()).apply(content);
         content.setId("why");
         reveal(content, false);
     }

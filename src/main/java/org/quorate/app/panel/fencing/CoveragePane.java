@@ -18,6 +18,7 @@ import org.quorate.analysis.Node;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.Coverage.Failure;
@@ -65,6 +66,10 @@ final class CoveragePane {
         foot.getChildren().addAll(times, Labels.of("Typical time to fence one node", "level-note"));
         foot.getStyleClass().addAll("coverage-side", "coverage-foot");
         return foot;
+    }
+
+    void mark(PendingMark pending) {
+        pending.dim(verdict, guests, times, notes);
     }
 
     /// In a low window, the notes move above the table, where they take no room from its rows.

@@ -36,6 +36,7 @@ import org.quorate.app.widget.control.Copied;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.grid.EditableGrid;
 import org.quorate.app.widget.grid.GridLook;
 import org.quorate.app.widget.kind.Kind;
@@ -97,6 +98,17 @@ final class FencingDialog extends VBox {
         setMaxHeight(USE_PREF_SIZE);
         getChildren().addAll(header(setup.allNodes(), selected), body(), footer());
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+        markPending(new PendingMark(forecasting.freshness()));
+    }
+
+    private void markPending(PendingMark pending) {
+        coverage.mark(pending);
+        pending.dim(devices, changes, findings);
+        pending.overdue().subscribe((_, isOverdue) -> {
+            if (isOverdue) {
+                grid.show(grid.table().withoutCoverage());
+            }
+        });
     }
 
     /// @param receiver gets the edit if the user applies the setup

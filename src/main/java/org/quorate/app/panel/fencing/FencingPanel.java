@@ -35,6 +35,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WhenVisible;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.app.widget.kind.Kind;
@@ -52,7 +53,8 @@ public final class FencingPanel implements Panel {
     private final CoverageCard coverage;
     private final GridPane table = new GridPane(8, 5);
     private final VBox foot = new VBox();
-    private final Label empty = new Label("No cluster or remote nodes yet.");
+    private final Label empty = new Label();
+    private final PendingMark pending;
     private final StackPane content = new StackPane();
     private final Supplier<String> resultTitle;
     private int tries;
@@ -79,7 +81,9 @@ public final class FencingPanel implements Panel {
         content.setId("fencing");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         content.getChildren().addAll(new VBox(scroll, foot), empty, edit);
-        Runnable show = WhenVisible.by(content, () -> fencing.value().ifPresent(this::show));
+        pending = new PendingMark(fencing.freshness());
+        Runnable show = WhenVisible.by(content,
+                () -> fencing.value().ifPresentOrElse(this::show, () -> showInstead(fencing.failureText().orElse(""))));
         fencing.listen(show);
         show.run();
     }
@@ -97,6 +101,11 @@ public final class FencingPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2s-shield-outline";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override
@@ -119,8 +128,19 @@ public final class FencingPanel implements Panel {
             addGuests(guests, results);
         }
         foot.getChildren().setAll(notes(fencing).stream().map(FencingPanel::legend).toList());
-        empty.setVisible(rows.isEmpty() && guests.isEmpty());
-        table.setVisible(!empty.isVisible());
+        empty.setVisible(false);
+        table.setVisible(true);
+        if (rows.isEmpty() && guests.isEmpty()) {
+            showInstead("No cluster or remote nodes yet.");
+        }
+    }
+
+    private void showInstead(String text) {
+        table.getChildren().clear();
+        foot.getChildren().clear();
+        table.setVisible(false);
+        empty.setText(text);
+        empty.setVisible(true);
     }
 
     private void addColumns() {

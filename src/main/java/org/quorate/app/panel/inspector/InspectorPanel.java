@@ -53,6 +53,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WhenVisible;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
@@ -149,6 +150,7 @@ public final class InspectorPanel implements Panel {
         scroll.setContent(new VBox(head, locks, new VBox(slack, fields), dependsOn.node(), explanation.node(), explanations));
         anchor = new ScrollAnchor(scroll, slack);
         findings = new FindingsBar(remedy, why);
+        new PendingMark(check.freshness()).dim(findings);
         content = new VBox(scroll, findings);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         scroll.setId("inspector");

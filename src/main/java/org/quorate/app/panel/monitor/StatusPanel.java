@@ -24,12 +24,14 @@ import org.quorate.analysis.Node;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Copied;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.CrmMon;
@@ -43,6 +45,7 @@ public final class StatusPanel implements Panel {
     private final Consumer<List<ElementId>> go;
     private final Supplier<Prediction> prediction;
     private final Newest asking;
+    private final PendingMark pending;
     private final Label heading = Labels.wrapped("", "status-heading");
     private final ListView<StatusRow> rows = new ListView<>();
     private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
@@ -60,6 +63,8 @@ public final class StatusPanel implements Panel {
         this.go = go;
         this.prediction = prediction;
         asking = new Newest(tasks);
+        pending = new PendingMark(asking.freshness());
+        copy.disableProperty().bind(asking.freshness().map(now -> now != Freshness.CURRENT));
         heading.setId("status-heading");
         heading.setGraphic(Icons.of("mdi2i-information", "info-icon"));
         heading.setMaxWidth(Double.MAX_VALUE);
@@ -95,6 +100,11 @@ public final class StatusPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2c-console-line";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override

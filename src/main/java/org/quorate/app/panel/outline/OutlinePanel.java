@@ -36,6 +36,7 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.control.Fields;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.Rows;
 import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.Severities;
@@ -62,6 +63,7 @@ public final class OutlinePanel implements Panel {
     private final Label empty = new Label("The design is empty.");
     private final Map<ElementId, TreeItem<Outline.Line>> items = new HashMap<>();
     private final Derived<?, CheckResult> check;
+    private final PendingMark pendingFindings;
     private final Requests requests;
     private List<ElementId> found = List.of();
     private Map<ElementId, Severity> worst = Map.of();
@@ -81,6 +83,7 @@ public final class OutlinePanel implements Panel {
         this.session = session;
         this.selection = selection;
         this.check = check;
+        pendingFindings = new PendingMark(check.freshness());
         this.requests = requests;
         tree.setId("outline");
         tree.setShowRoot(false);
@@ -313,7 +316,10 @@ public final class OutlinePanel implements Panel {
             words.widthProperty().subscribe(width -> words.setVisible(width.doubleValue() >= TELLING
                     || width.doubleValue() >= ShortNames.width(summary, words.getFont())));
             HBox line = new HBox(4, kind.map(each -> Kinds.icon(each, 16)).orElseGet(() -> new FontIcon("mdi2t-tune")));
-            severity.ifPresent(each -> line.getChildren().add(Severities.icon(each, 14)));
+            severity.map(each -> Severities.icon(each, 14)).ifPresent(icon -> {
+                pendingFindings.dim(icon);
+                line.getChildren().add(icon);
+            });
             line.getStyleClass().add("outline-line");
             line.getChildren().addAll(title, words);
             line.setPrefWidth(WIDER_THAN_ANY_PANEL);

@@ -4,13 +4,11 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import org.quorate.app.widget.control.Fields;
 import org.quorate.app.widget.control.Hints;
-import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.finding.Severity;
 import org.quorate.rules.CheckResult;
@@ -21,13 +19,10 @@ final class ProblemFilter extends HBox {
     private static final double LEAST_FILTER = 84;
 
     private final Map<Severity, ToggleButton> toggles = new EnumMap<>(Severity.class);
-    private final Label state = Labels.of("", "muted");
 
     /// @param arrange changes what is listed
     ProblemFilter(Consumer<Consumer<ProblemList>> arrange) {
         getStyleClass().add("tab-accessory");
-        state.setId("problems-state");
-        getChildren().add(state);
         for (Severity severity : Severity.values()) {
             ToggleButton toggle = new ToggleButton("0", Severities.icon(severity, 14));
             toggle.setId("show-" + severity.word());
@@ -58,10 +53,5 @@ final class ProblemFilter extends HBox {
 
     void show(CheckResult result) {
         toggles.forEach((severity, toggle) -> toggle.setText(Long.toString(result.count(severity))));
-    }
-
-    /// @param words `checking`; empty: all is told
-    void say(String words) {
-        state.setText(words);
     }
 }

@@ -98,6 +98,19 @@ final class ProblemRows {
         fill();
     }
 
+    /// Removes all rows, and drops a fix that was about to be applied.
+    void clear() {
+        trying.forget();
+        applying.forget();
+        judged = Optional.empty();
+        if (opened.isPresent()) {
+            opened = Optional.empty();
+            requests.room().accept(0);
+        }
+        view.getSelectionModel().clearSelection();
+        view.getItems().clear();
+    }
+
     /// Selects the next or previous row, round and round.
     void step(int by) {
         int size = view.getItems().size();

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Function;
-import javafx.animation.PauseTransition;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
-import javafx.css.PseudoClass;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -21,9 +21,11 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Trait;
@@ -40,8 +42,6 @@ import org.quorate.rules.Checker;
 /// tries its remedies and lets it be accepted.
 public final class ProblemsPanel implements Panel {
 
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
-
     private final DesignSession session;
     private final Selection selection;
     private final Derived<?, CheckResult> check;
@@ -55,7 +55,9 @@ public final class ProblemsPanel implements Panel {
     private final UnjudgedFoot foot;
     private final Label empty = Labels.of("", "muted", "empty-state");
     private final VBox content;
-    private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
+    /// The rows follow the check only after the findings are grouped.
+    private final ObjectProperty<Freshness> freshness = new SimpleObjectProperty<>(Freshness.ABSENT);
+    private final PendingMark pending = new PendingMark(freshness);
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
     private boolean waiting;
 
@@ -94,7 +96,6 @@ public final class ProblemsPanel implements Panel {
         rows.view().setPlaceholder(empty);
         VBox.setVgrow(rows.view(), Priority.ALWAYS);
         content = new VBox(rows.view(), foot);
-        patience.setOnFinished(_ -> say(true));
         check.listen(this::follow);
         follow();
     }
@@ -116,6 +117,11 @@ public final class ProblemsPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2a-alert";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override
@@ -165,12 +171,12 @@ public final class ProblemsPanel implements Panel {
         rows.selected().ifPresent(rows::remedy);
     }
 
-    /// The old rows stay, muted, until the new ones are there.
+    /// The old rows stay, marked as pending, until the new ones are there.
     private void follow() {
         if (check.value().isEmpty()) {
-            say(true);
-        } else {
-            patience.play();
+            clear();
+        } else if (freshness.get() == Freshness.CURRENT) {
+            freshness.set(Freshness.PENDING);
         }
         judging.forget();
         Scene scene = content.getScene();
@@ -195,21 +201,23 @@ public final class ProblemsPanel implements Panel {
             Design design = session.design();
             check.value().ifPresent(result -> count.set(result.findings().size()));
             check.value().ifPresent(result -> judging.run(() -> Judged.of(design, checker.apply(design), result), this::show));
-            check.failure().ifPresent(_ -> say(false));
         }
     }
 
-    private void say(boolean stale) {
-        patience.stop();
-        content.pseudoClassStateChanged(STALE, stale);
-        filter.say(stale ? "checking" : check.failure().map(_ -> "the check failed").orElse(""));
-        if (stale) {
-            empty.setText("Checking");
-        }
+    private void clear() {
+        Optional<String> failure = check.failureText();
+        freshness.set(failure.isPresent() ? Freshness.CURRENT : Freshness.ABSENT);
+        empty.setText(failure.map("The check failed. "::concat).orElse(""));
+        count.set(0);
+        filter.setVisible(false);
+        foot.setVisible(false);
+        rows.clear();
     }
 
     private void show(Judged judged) {
-        say(false);
+        freshness.set(Freshness.CURRENT);
+        filter.setVisible(true);
+        foot.setVisible(true);
         CheckResult result = judged.result();
         empty.setText(result.findings().isEmpty() && result.muted().isEmpty() ? "No findings." : "No findings match the filter.");
         filter.show(result);

@@ -23,11 +23,12 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WhenVisible;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.text.Titles;
 
 /// Says whether the cluster is quorate, shows each vote as a block with the line of quorum, and what is left when one
@@ -40,6 +41,7 @@ public final class QuorumPanel implements Panel {
     private final Consumer<ElementId> go;
     private final Runnable addFile;
     private final Derived<Meaning, QuorumWords> words;
+    private final PendingMark pending;
     private final VBox page = new VBox();
     private final ScrollPane scroll = new ScrollPane(page);
 
@@ -54,7 +56,15 @@ public final class QuorumPanel implements Panel {
         scroll.setFitToWidth(true);
         words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts()),
                 tasks.background(), tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
-        words.listen(WhenVisible.by(scroll, () -> words.value().filter(_ -> !words.isStale()).ifPresent(this::show)));
+        pending = new PendingMark(words.freshness());
+        words.listen(WhenVisible.by(scroll, this::follow));
+    }
+
+    private void follow() {
+        if (words.value().isEmpty()) {
+            page.getChildren().setAll(words.failureText().map(Labels::wrapped).stream().toList());
+        }
+        words.current().ifPresent(this::show);
     }
 
     public boolean isBusy() {
@@ -74,6 +84,11 @@ public final class QuorumPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2s-scale-balance";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override

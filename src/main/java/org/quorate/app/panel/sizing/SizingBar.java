@@ -19,6 +19,7 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Cards;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
@@ -51,6 +52,7 @@ public final class SizingBar extends HBox {
         this.session = session;
         counting = new Newest(tasks);
         simulating = new Newest(tasks);
+        new PendingMark(counting.freshness()).apply(this);
         setId("sizing");
         getStyleClass().add("sizing-bar");
         setMinSize(0, USE_PREF_SIZE);

@@ -26,6 +26,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.app.widget.words.RoleWords;
@@ -47,6 +48,7 @@ public final class StackPanel implements Panel {
     private final DesignSession session;
     private final Selection selection;
     private final Newest placing;
+    private final PendingMark pending;
     private final Label name = Labels.of("", "object-name");
     private final Label role = Labels.wrapped("", "muted");
     private final HBox head = new HBox();
@@ -63,6 +65,7 @@ public final class StackPanel implements Panel {
         this.session = session;
         this.selection = selection;
         placing = new Newest(tasks);
+        pending = new PendingMark(placing.freshness());
         diagram = new StackDiagram(go, this::point);
         head.getStyleClass().add("inspector-head");
         name.setId("stack-title");
@@ -98,6 +101,11 @@ public final class StackPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2l-layers-outline";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(pending);
     }
 
     @Override

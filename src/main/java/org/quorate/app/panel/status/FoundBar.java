@@ -16,6 +16,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Cards;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.found.FoundEntry;
 import org.quorate.simulate.found.FoundState;
@@ -45,6 +46,7 @@ public final class FoundBar extends HBox {
         remark.setId("found-remark");
         TextFlow words = new TextFlow(headline, remark);
         words.setMaxHeight(USE_PREF_SIZE);
+        new PendingMark(found.freshness()).dim(words);
         setHgrow(words, Priority.ALWAYS);
         details.setId("found-details");
         details.setOnAction(_ -> found.value().flatMap(state -> state).ifPresent(state -> Cards.showBelow(details, card(state))));

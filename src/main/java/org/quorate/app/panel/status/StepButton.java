@@ -12,11 +12,12 @@ import org.quorate.app.widget.finding.Mark;
 /// One entry of the to-do list: a mark, a title and a few words.
 final class StepButton extends Button {
 
+    static final StepState CHECKING = StepState.of(Mark.NONE, "checking", CheckedSteps.FINDINGS);
     private static final String SEPARATOR = "\n";
 
     private final Step step;
     private final Label title;
-    private StepState state = StepState.of(Mark.NONE, "checking", CheckedSteps.FINDINGS);
+    private StepState state = CHECKING;
 
     StepButton(Step step, Consumer<Destination> open) {
         this.step = step;

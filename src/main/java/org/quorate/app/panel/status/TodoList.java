@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.animation.PauseTransition;
 import javafx.scene.layout.Region;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.GoalTask;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
@@ -18,7 +18,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.sweep.Fenceability;
 
-/// Keeps the six entries of the status bar up to date. An outdated result keeps its words, but soon loses its mark.
+/// Keeps the six entries of the status bar up to date. An outdated result keeps its words, but is soon dimmed and loses its mark.
 public final class TodoList {
 
     private final DesignSession session;
@@ -56,14 +56,20 @@ public final class TodoList {
     /// Returns the action that shows the source again.
     private <T> Runnable follow(Step step, Derived<?, T> source, Function<T, StepState> state) {
         StepButton button = button(step);
-        PauseTransition patience = new PauseTransition(Derived.PATIENCE);
-        patience.setOnFinished(_ -> button.show(button.state().withoutMark()));
+        PendingMark pending = new PendingMark(source.freshness());
+        pending.dim(button);
+        pending.overdue().subscribe(isOverdue -> {
+            if (isOverdue) {
+                button.show(button.state().withoutMark());
+            }
+        });
         Runnable show = () -> {
             if (source.isStale()) {
-                patience.play();
+                if (source.value().isEmpty()) {
+                    button.show(StepButton.CHECKING);
+                }
                 return;
             }
-            patience.stop();
             Optional<StepState> failed = source.failureText()
                     .map(failure -> StepState.of(Mark.OPEN, "could not be checked", button.state().destination(), failure));
             failed.or(() -> source.value().map(state)).ifPresent(button::show);

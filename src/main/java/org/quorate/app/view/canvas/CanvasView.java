@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
@@ -26,6 +27,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.ViewFoot;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.gesture.Gesture;
 import org.quorate.app.view.canvas.gesture.PaletteGesture;
@@ -67,6 +69,7 @@ import org.quorate.model.edit.Edit;
 public final class CanvasView extends Region implements DesignView {
 
     private final CanvasModel model;
+    private final PictureSource pictures;
     private Consumer<Runnable> duplicating = Runnable::run;
     private Runnable serviceAdded = () -> { };
     private final Canvas canvas = new Canvas();
@@ -141,7 +144,7 @@ public final class CanvasView extends Region implements DesignView {
         getChildren().addAll(overlayPainter.nodes());
         getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason(), noteEditor.field());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
-        new PictureSource(model, tasks.background(), tasks.foreground());
+        pictures = new PictureSource(model, tasks);
         model.listen(this::changed);
         focusVisibleProperty().addListener(_ -> requestLayout());
         themes.themeProperty().addListener((_, _, theme) -> {
@@ -412,6 +415,11 @@ public final class CanvasView extends Region implements DesignView {
             model.fit();
         }
         requestLayout();
+    }
+
+    @Override
+    public ObservableValue<Freshness> freshness() {
+        return pictures.freshness();
     }
 
     private double scale() {

@@ -1,7 +1,8 @@
 package org.quorate.app.view.canvas;
 
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import javafx.beans.value.ObservableValue;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.state.CanvasModel;
@@ -21,16 +22,22 @@ final class PictureSource {
     private final CanvasModel model;
     private final Newest arranging;
 
-    PictureSource(CanvasModel model, Executor background, Executor foreground) {
+    PictureSource(CanvasModel model, Tasks tasks) {
         this.model = model;
-        arranging = new Newest(new Tasks(background, foreground));
+        arranging = new Newest(tasks);
+        arranging.complete();
         model.session().listen((_, after) -> changed(after));
+    }
+
+    ObservableValue<Freshness> freshness() {
+        return arranging.freshness();
     }
 
     private void changed(Design design) {
         Supplier<Picture> source = model.next();
         if (design.topology().elements().size() <= AT_ONCE) {
             model.show(source.get());
+            arranging.complete();
         } else {
             View view = model.view();
             ShownDevices devices = model.devices();

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.DiagramModel;
@@ -83,6 +85,11 @@ public final class ClusterModel extends DiagramModel<ClusterDiagram> {
         diagram = Optional.empty();
         choices = ClusterChoices.INITIAL;
         update();
+    }
+
+    @Override
+    public ObservableValue<Freshness> freshness() {
+        return layout.freshness();
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.app.widget.finding.Verdicts;
@@ -41,7 +42,6 @@ final class GoalGrid extends ScrollPane {
     private static final int NAME_LETTERS = 28;
     private static final double LEAST_COLUMN = 92;
     private static final double SCROLL_BAR = 12;
-    private static final double DIMMED = 0.45;
 
     private final Requests requests;
     private final HBox header = new HBox();
@@ -193,7 +193,7 @@ final class GoalGrid extends ScrollPane {
     private void mark(Node cell) {
         if (cell.getUserData() instanceof Position position && position.column() < table.kinds().size()) {
             cell.pseudoClassStateChanged(CURRENT, position.equals(current));
-            cell.setOpacity(dimmed.contains(table.kinds().get(position.column())) ? DIMMED : 1);
+            cell.setOpacity(dimmed.contains(table.kinds().get(position.column())) ? PendingMark.DIMMED : 1);
         }
     }
 

@@ -18,10 +18,10 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.quorate.app.document.Derived;
 import org.quorate.app.document.GoalTask;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.FailureKind;
@@ -43,7 +43,7 @@ final class GoalsPage extends BorderPane {
     private final GoalsFooter footer;
     private final GoalDetails details;
     private final ScrollPane side;
-    private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
+    private final PauseTransition patience = new PauseTransition(PendingMark.PATIENCE);
     private Optional<GoalTask.Result> shown = Optional.empty();
     /// With the columns that [#table] omits.
     private Optional<GoalTable> whole = Optional.empty();

@@ -3,10 +3,12 @@ package org.quorate.app.view.services;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.DiagramModel;
@@ -90,6 +92,11 @@ public final class ServicesModel extends DiagramModel<ServicesDiagram> {
     protected void forget() {
         result = null;
         choose(ServiceOptions.INITIAL);
+    }
+
+    @Override
+    public ObservableValue<Freshness> freshness() {
+        return layout.freshness();
     }
 
     @Override

@@ -19,6 +19,7 @@ import javafx.scene.text.TextFlow;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.simulate.headroom.HeadroomText;
@@ -39,7 +40,8 @@ final class CapacityPane extends ScrollPane {
     private final Node addSituation;
     private Optional<String> chosen = Optional.empty();
 
-    CapacityPane(Node addSituation) {
+    CapacityPane(Node addSituation, PendingMark pending) {
+        pending.apply(details, hosts);
         this.addSituation = addSituation;
         setId("capacity");
         headline.setId("capacity-headline");
@@ -56,18 +58,13 @@ final class CapacityPane extends ScrollPane {
         });
     }
 
-    /// Dims the previous answer.
     void showCalculating() {
         showHeadline(List.of("Calculating…"));
-        details.setOpacity(0.4);
-        hosts.setOpacity(0.4);
     }
 
     void show(Headroom headroom, List<Row> rows) {
         HeadroomText text = new HeadroomText(headroom);
         showHeadline(text.headline());
-        details.setOpacity(1);
-        hosts.setOpacity(1);
         details.getChildren().setAll(Labels.wrapped(text.basis(), "capacity-note"));
         hosts.getChildren().clear();
         if (!rows.isEmpty()) {

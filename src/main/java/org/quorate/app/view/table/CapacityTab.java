@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.app.task.Newest;
 import org.quorate.app.view.canvas.state.Probe;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.Design;
 import org.quorate.model.ServiceGoal;
 import org.quorate.simulate.goal.Requirements;
@@ -51,7 +52,7 @@ final class CapacityTab implements TableTab {
         this.context = context;
         calculating = new Newest(context.tasks());
         inputs = new CapacityInputs(context.session());
-        pane = new CapacityPane(inputs.situations());
+        pane = new CapacityPane(inputs.situations(), new PendingMark(calculating.freshness()));
         export = context.export().button(() -> ID, this::lines);
         context.session().listen((_, _) -> update());
     }

@@ -111,6 +111,26 @@ class CompareModeTest {
     }
 
     @Test
+    void aComparisonShowsNothingOfTheClosedDesign(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.open(Designs.cluster().nodes(2).design());
+        window.settle();
+
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.run(Command.COMPARE);
+            for (String list : List.of("by-consequence", "by-object", "by-file-line")) {
+                window.fire("#tab-" + list);
+                assertThat(window.lookup("#" + list).queryListView().getItems()).as(list).isEmpty();
+            }
+            window.fire("#tab-compare-summary");
+            assertThat(window.labels(".compare-summary .label")).containsExactly("Comparing…");
+            assertThat(window.lookup("#compare-canvas Canvas").query().isVisible()).isFalse();
+            assertThat(script(window)).isEmpty();
+            assertThat(window.lookup("#compare-save").query().isDisabled()).isTrue();
+        }
+    }
+
+    @Test
     void cancellingAComparisonReturnsToTheCanvas(TestWindow window) throws Exception {
         window.open(shop());
         window.settle();

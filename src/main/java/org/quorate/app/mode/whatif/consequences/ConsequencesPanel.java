@@ -19,6 +19,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.assumption.AssumptionFields;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.whatif.playback.Snapshot;
@@ -115,6 +116,11 @@ public final class ConsequencesPanel implements Panel {
     @Override
     public String icon() {
         return "mdi2f-flask-outline";
+    }
+
+    @Override
+    public Optional<PendingMark> pending() {
+        return Optional.of(playthrough.pending());
     }
 
     @Override

@@ -7,12 +7,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.Design;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
@@ -34,6 +37,7 @@ public final class Playthrough {
     private final DesignSession session;
     private final Function<Design, Checker> checkers;
     private final Newest plays;
+    private final PendingMark pending;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private @Nullable DesignEngine resting;
     private @Nullable DesignEngine standing;
@@ -58,6 +62,7 @@ public final class Playthrough {
         this.session = session;
         this.checkers = checkers;
         plays = new Newest(tasks);
+        pending = new PendingMark(plays.freshness());
     }
 
     /// A step at its place in the whole.
@@ -198,6 +203,15 @@ public final class Playthrough {
         return session.facts();
     }
 
+    public ObservableValue<Freshness> freshness() {
+        return plays.freshness();
+    }
+
+    /// The mark for whatever shows the outcomes.
+    public PendingMark pending() {
+        return pending;
+    }
+
     public boolean isBusy() {
         return plays.isBusy();
     }
@@ -280,7 +294,7 @@ public final class Playthrough {
 
     /// Nothing is tried any more, and nothing known.
     public void forget() {
-        plays.forget();
+        plays.clear();
         rolling = Optional.empty();
         instants = List.of();
         outcomes = List.of();

@@ -26,6 +26,7 @@ import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.StartState;
@@ -67,6 +68,7 @@ public final class NodeSections extends VBox {
         failure = new FoldingSection("", new VBox(6, effects, new HBox(8, simulate, addGoal)));
         setUp.setId("node-set-up-fencing");
         setUp.setOnAction(_ -> actions.run(Command.FENCE_ALL));
+        new PendingMark(asking.freshness()).apply(this, connections);
         setId("node-sections");
         peers.setId("node-connections");
         levels.setId("node-levels");

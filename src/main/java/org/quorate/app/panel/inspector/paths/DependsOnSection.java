@@ -19,6 +19,7 @@ import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.model.Element;
 import org.quorate.simulate.goal.AlikeConditions;
@@ -53,6 +54,7 @@ public final class DependsOnSection {
         this.actions = actions;
         this.highlight = highlight;
         asking = new Newest(tasks);
+        new PendingMark(asking.freshness()).apply(section);
         section.setId("depends-on");
         conditions.setId("depends-on-conditions");
         goals.listen(this::showConditions);
