@@ -22,6 +22,11 @@ public enum Freshness {
         return first.flatMap(one -> second.map(one::worse));
     }
 
+    /// For a result that only adds to what is shown.
+    public Freshness atWorstPending() {
+        return this == ABSENT ? PENDING : this;
+    }
+
     private Freshness worse(Freshness other) {
         return compareTo(other) < 0 ? other : this;
     }

@@ -24,7 +24,7 @@ import org.quorate.rules.Checker;
 record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffDrawings pictures, ExportResult script,
         ExportResult shown, Optional<Reasons> reasons) {
 
-    static final ExportResult NOTHING = new ExportResult("", List.of(), List.of());
+    private static final ExportResult NOTHING = new ExportResult("", List.of(), List.of());
 
     static Compared of(Opened earlier, Opened later, Checker checker) {
         return of(earlier, later, checker, false);

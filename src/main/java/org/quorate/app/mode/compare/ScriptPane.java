@@ -153,9 +153,10 @@ final class ScriptPane extends VBox {
     void clear() {
         withhold();
         shown = Optional.empty();
+        clearing.setVisible(false);
         List.of(hands, stops, wrong, unsafe, kept).forEach(label -> tell(label, "", List.of(), List.of()));
         if (script != null) {
-            script.show(Compared.NOTHING, Highlight.SHELL);
+            script.removeText();
         }
     }
 

@@ -3,6 +3,7 @@ package org.quorate.app.panel.preview;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.NumberBinding;
 import javafx.scene.Node;
@@ -29,9 +30,11 @@ import org.quorate.app.panel.preview.ExportRequest.Exported;
 import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Copied;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.deployment.Deployment;
@@ -80,6 +83,8 @@ public final class PreviewPanel implements Panel {
     private final Dialogs dialogs;
     private final Saving save;
     private volatile ExportRequest request;
+    private final PendingMark pending;
+    private boolean copying;
     private volatile List<String> errors = List.of();
     private volatile List<String> verdict = List.of();
     private boolean saving;
@@ -105,6 +110,10 @@ public final class PreviewPanel implements Panel {
                 content.sceneProperty().map(Objects::nonNull).orElse(false));
         content.getStyleClass().add("preview");
         choices.request().subscribe((_, chosen) -> choose(chosen));
+        // The text names the errors of the design, but it can be read before they are known.
+        pending = new PendingMark(Freshness.worse(result.freshness(), check.freshness().map(Freshness::atWorstPending)));
+        pending.apply(notices, steps);
+        session.listenReplaced(this::forgetErrors);
         result.listen(this::show);
         check.listen(this::followErrors);
         check.listen(this::saveOnceShown);
@@ -134,6 +143,13 @@ public final class PreviewPanel implements Panel {
         check.value().map(found -> request.printsVerdict() ? found : found.withoutMissedGoals())
                 .map(found -> UnknownParts.before(found.errors(), session.design())).filter(found -> !found.equals(errors))
                 .ifPresent(this::tell);
+    }
+
+    private void forgetErrors() {
+        errors = List.of();
+        notices.showErrors(errors);
+        saving = false;
+        copying = false;
     }
 
     private void followGoals() {
@@ -190,6 +206,7 @@ public final class PreviewPanel implements Panel {
                 VBox.setVgrow(body, Priority.ALWAYS);
                 content.getChildren().add(body);
             }
+            pending.apply(scroll);
             script = Optional.of(view);
         }
         return content;
@@ -248,15 +265,20 @@ public final class PreviewPanel implements Panel {
     }
 
     private void show() {
-        script.ifPresent(view -> view.setStale(result.isStale()));
         Optional<RuntimeException> failure = result.failure();
         if (failure.isPresent()) {
             notices.showFailure(failure.get());
             steps.show(List.of());
+            script.ifPresent(ScriptView::removeText);
             saving = false;
+            copying = false;
         } else if (!result.isStale()) {
             result.value().ifPresent(this::show);
             saveOnceShown();
+            if (copying) {
+                // A question about risks cannot be asked inside a listener.
+                Platform.runLater(this::copy);
+            }
         }
     }
 
@@ -319,8 +341,10 @@ public final class PreviewPanel implements Panel {
         result.refresh();
     }
 
+    /// Waits for the text of the present design.
     private void copy() {
-        result.value().filter(present -> Unsafe.isAllowed(present.hazards(), dialogs)).ifPresent(present -> Copied.text(present.whole().text()));
+        copying = result.isStale();
+        result.current().filter(present -> Unsafe.isAllowed(present.hazards(), dialogs)).ifPresent(present -> Copied.text(present.whole().text()));
     }
 
     private Button saveButton() {

@@ -102,8 +102,8 @@ public final class ScriptView extends CodeArea {
         keepsPlace = false;
     }
 
-    void setStale(boolean stale) {
-        pseudoClassStateChanged(javafx.css.PseudoClass.getPseudoClass("stale"), stale);
+    public void removeText() {
+        show(new ExportResult("", List.of(), List.of()), Highlight.SHELL);
     }
 
     /// Marks the lines of some elements and brings the first into view, unless a click in the text has chosen them: the line stays under the

@@ -188,6 +188,12 @@ final class GoalGrid extends ScrollPane {
 
     private void markAll() {
         lines.lookupAll(".goal-cell").forEach(this::mark);
+        lines.lookupAll(".goal-name .label").forEach(this::markName);
+    }
+
+    /// A name may no longer exist if all columns are pending. Its background stays opaque, because cells scroll under it.
+    private void markName(Node label) {
+        label.setOpacity(dimmed.containsAll(table.kinds()) ? PendingMark.DIMMED : 1);
     }
 
     private void mark(Node cell) {
@@ -239,6 +245,7 @@ final class GoalGrid extends ScrollPane {
     private Region name(Entry text) {
         String detail = text.detail().length() > NAME_LETTERS ? text.detail().replaceFirst(" · ", "\n") : text.detail();
         Region name = twoLines(new Entry(text.value(), detail), "goal-name");
+        name.getChildrenUnmodifiable().forEach(this::markName);
         name.setPrefWidth(NAME_WIDTH);
         name.setMinWidth(NAME_WIDTH);
         name.setViewOrder(-1);
