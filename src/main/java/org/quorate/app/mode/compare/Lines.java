@@ -18,6 +18,9 @@ import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -226,15 +229,25 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     }
 
     /// Of what changes every value, so that none hides another; of what comes or goes as a whole the first one.
-    private static List<Line> changed(List<ObjectChange> changes) {
+    private List<Line> changed(List<ObjectChange> changes) {
         List<Line> lines = new ArrayList<>();
-        for (ObjectChange change : changes) {
+        for (ObjectChange change : changes.stream().sorted(Comparator.comparingInt(this::fencingRank)).toList()) {
             List<ValueChange> values = change.values().stream().filter(value -> !isName(change, value))
                     .limit(change.kind() == Kind.CHANGED ? Long.MAX_VALUE : 1).toList();
             lines.add(new Line.Changed("", change, values.stream().findFirst(), true, Optional.empty()));
             values.stream().skip(1).forEach(value -> lines.add(new Line.Changed("", change, Optional.of(value), false, Optional.empty())));
         }
         return lines;
+    }
+
+    /// Fence devices are listed together after the other objects, and then the fencing levels.
+    private int fencingRank(ObjectChange change) {
+        Design design = change.kind() == Kind.REMOVED ? compared.comparison().before() : compared.comparison().after();
+        return switch (change.element().flatMap(design.topology()::find).orElse(null)) {
+            case Primitive primitive when primitive.isFenceDevice() -> 1;
+            case FencingLevel _ -> 2;
+            case null, default -> 0;
+        };
     }
 
     /// the title says it already

@@ -32,7 +32,7 @@ final class DeviceCards extends VBox {
 
     private static VBox card(DeviceGroup group) {
         boolean complete = group.nodes() == group.wanted();
-        Label name = Labels.of(names(group.devices()), "strong");
+        Label name = Labels.name(names(group.devices()), "strong");
         name.setGraphic(Icons.of("mdi2s-shield-outline", "kind-fence"));
         String nodes = complete ? Count.of(group.nodes(), "node") : group.nodes() + " of " + Count.of(group.wanted(), "node");
         Label covered = Labels.of(complete && group.method() == FencingMethod.IPMI && group.devices().size() == group.nodes()

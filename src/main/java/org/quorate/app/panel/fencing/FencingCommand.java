@@ -63,6 +63,6 @@ public final class FencingCommand {
             shown.unsubscribe();
             edit.ifPresent(session::commit);
         });
-        dialog.start();
+        dialog.start(session.facts());
     }
 }

@@ -116,9 +116,18 @@ final class FencingDialog extends VBox {
         closed = receiver;
     }
 
-    void start() {
+    /// Opens at the first missing value, or else at the nodes that have no fencing yet.
+    void start(Facts facts) {
         show(setup());
-        applyCss();
+        // The table cannot scroll before it has rows.
+        getScene().getRoot().applyCss();
+        getScene().getRoot().layout();
+        List<Node> nodes = setup().nodes();
+        List<Node> unfenced = nodes.stream().filter(node -> FencingMethod.usedFor(node, facts).isEmpty()).toList();
+        if (!unfenced.isEmpty() && unfenced.size() < nodes.size()) {
+            grid.select(new Position(nodes.indexOf(unfenced.getLast()), 0), false);
+            grid.select(new Position(nodes.indexOf(unfenced.getFirst()), 0), false);
+        }
         if (!grid.nextMissing()) {
             levels.focusAdd();
         }

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
@@ -49,12 +48,15 @@ import org.quorate.simulate.sweep.NodeFenceability;
 /// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try or a result explains it.
 public final class FencingPanel implements Panel {
 
+    private static final double LEAST_RESULT_WIDTH = 110;
+
     private final Consumer<ElementId> go;
     private final CoverageCard coverage;
     private final GridPane table = new GridPane(8, 5);
     private final VBox foot = new VBox();
     private final Label empty = new Label();
     private final PendingMark pending;
+    private final HBox accessory;
     private final StackPane content = new StackPane();
     private final Supplier<String> resultTitle;
     private int tries;
@@ -68,11 +70,12 @@ public final class FencingPanel implements Panel {
         resultTitle = () -> session.status().isPresent() ? "Result with all nodes up" : "Result";
         this.coverage = coverage;
         Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
+        edit.setMinWidth(Region.USE_PREF_SIZE);
         edit.setId("matrix-set-up");
         edit.getStyleClass().add("small");
         edit.visibleProperty().bind(table.visibleProperty());
-        StackPane.setAlignment(edit, Pos.TOP_RIGHT);
-        StackPane.setMargin(edit, new Insets(2, 14, 0, 0));
+        accessory = new HBox(edit);
+        accessory.setAlignment(Pos.CENTER_RIGHT);
         this.go = go;
         table.getStyleClass().add("matrix");
         ScrollPane scroll = new ScrollPane(table);
@@ -80,7 +83,7 @@ public final class FencingPanel implements Panel {
         empty.getStyleClass().addAll("muted", "empty-state");
         content.setId("fencing");
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        content.getChildren().addAll(new VBox(scroll, foot), empty, edit);
+        content.getChildren().addAll(new VBox(scroll, foot), empty);
         pending = new PendingMark(fencing.freshness());
         Runnable show = WhenVisible.by(content,
                 () -> fencing.value().ifPresentOrElse(this::show, () -> showInstead(fencing.failureText().orElse(""))));
@@ -111,6 +114,11 @@ public final class FencingPanel implements Panel {
     @Override
     public Region content() {
         return content;
+    }
+
+    @Override
+    public Optional<Region> accessory() {
+        return Optional.of(accessory);
     }
 
     private void show(Fenceability fencing) {
@@ -145,14 +153,14 @@ public final class FencingPanel implements Panel {
 
     private void addColumns() {
         table.getChildren().clear();
-        table.getColumnConstraints().setAll(new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, 200));
+        table.getColumnConstraints().setAll(new ColumnConstraints(Region.USE_COMPUTED_SIZE, Region.USE_COMPUTED_SIZE, 200));
         table.add(Labels.of("Target", "column-title"), 0, 0);
         for (int i = 0; i <= tries; i++) {
-            ColumnConstraints column = i < tries ? new ColumnConstraints() : new ColumnConstraints(80, 260, Double.MAX_VALUE);
+            ColumnConstraints column = i < tries ? new ColumnConstraints() : new ColumnConstraints(LEAST_RESULT_WIDTH, 260, Double.MAX_VALUE);
             column.setHgrow(Priority.ALWAYS);
             table.getColumnConstraints().add(column);
             if (i < tries || hasResults) {
-                table.add(Labels.of(i < tries ? title(i) : resultTitle.get(), "column-title"), i + 1, 0);
+                table.add(Labels.wrapped(i < tries ? title(i) : resultTitle.get(), "column-title"), i + 1, 0);
             }
         }
     }
@@ -169,7 +177,7 @@ public final class FencingPanel implements Panel {
     private Region withoutLevels(FencingMatrix.ByDevice row) {
         VBox devices = new VBox();
         if (levels > 0 || row.ways().size() > 1) {
-            devices.getChildren().add(Labels.of(row.unordered().isEmpty() ? "No levels" : "No levels: tried in any order", "muted"));
+            devices.getChildren().add(Labels.wrapped(row.unordered().isEmpty() ? "No levels" : "No levels: tried in any order", "muted"));
         }
         for (FencingMatrix.Way way : row.ways()) {
             Region cell = cell(row.node(), way, 0);
@@ -234,11 +242,11 @@ public final class FencingPanel implements Panel {
     private void addGuests(List<FencingMatrix.WithHost> guests, Map<Node, NodeFenceability> results) {
         int at = row();
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
-        Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
+        Label target = MatrixName.of(new Label(names, Kinds.icon(Kind.GUEST, 16)));
         target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
         table.add(target, 0, at);
         if (tries > 0) {
-            table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
+            table.add(Labels.wrapped("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
         }
         Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
         Stream<Assurance> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
@@ -255,7 +263,7 @@ public final class FencingPanel implements Panel {
             case REMOTE -> Kind.REMOTE_HOST;
             case GUEST -> Kind.GUEST;
         };
-        Button target = new Button(node.name(), Kinds.icon(kind, 16));
+        Button target = MatrixName.of(new Button(node.name(), Kinds.icon(kind, 16)));
         target.setMnemonicParsing(false);
         target.getStyleClass().addAll("flat", "matrix-target");
         target.setOnAction(event -> go.accept(node.machine().orElse(node.element())));
@@ -265,14 +273,13 @@ public final class FencingPanel implements Panel {
     /// Devices of one try that must all succeed are joined by "+". A level is named where its number is not that of the try.
     private Region cell(Node node, FencingMatrix.Way way, int number) {
         String devices = way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
-        Label name = new Label(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices);
+        Label name = Labels.of(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices);
         Assurance assurance = Assurance.of(way.verdict());
         boolean isExplainedBelow = assurance == Assurance.UNKNOWN && !hasResults;
         if (!isExplainedBelow) {
             name.setGraphic(Mark.of(assurance).icon());
         }
-        name.setMinWidth(Region.USE_PREF_SIZE);
-        HBox cell = new HBox(8, name);
+        HBox cell = new HBox(8, MatrixName.of(name));
         if (!way.verdict().isPossible()) {
             Label reason = Labels.wrapped(way.verdict().text(), "condition");
             reason.setPrefWidth(160);

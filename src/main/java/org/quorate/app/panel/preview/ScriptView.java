@@ -103,7 +103,7 @@ public final class ScriptView extends CodeArea {
     }
 
     public void removeText() {
-        show(new ExportResult("", List.of(), List.of()), Highlight.SHELL);
+        show(new ExportResult("", List.of(), List.of()), Highlight.SHELL, 0);
     }
 
     /// Marks the lines of some elements and brings the first into view, unless a click in the text has chosen them: the line stays under the

@@ -113,7 +113,7 @@ class CompareModeTest {
     @Test
     void aComparisonShowsNothingOfTheClosedDesign(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
-        Frames.after(window.session()::undo);
+        Frames.after(() -> window.session().markSaved());
         window.open(Designs.cluster().nodes(2).design());
         window.settle();
 

@@ -51,6 +51,18 @@ class LinesTest {
     }
 
     @Test
+    void fenceDevicesAreListedTogether() {
+        Design before = Designs.cluster().nodes(3).fence("fence-old", "fence_ipmilan", "n3").design();
+        Design after = Designs.cluster().nodes(3).fence("fence-a", "fence_ipmilan", "n1").resource("web")
+                .fence("fence-b", "fence_ipmilan", "n2").resource("db").design();
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(Rules.standard()));
+
+        assertThat(new Lines(compared, Set.of(), true).byObject()).filteredOn(Line.Changed.class::isInstance)
+                .extracting(line -> ((Line.Changed) line).change().key().name())
+                .containsSequence("web", "db", "fence-a", "fence-b", "fence-old");
+    }
+
+    @Test
     void aCommentThatOnlyOneFileHas(@TempDir Path folder) throws Exception {
         String text = Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"));
         Opened theirs = Opened.read(Files.writeString(folder.resolve("theirs.yaml"), text + "# not before Monday\n"));

@@ -2,6 +2,8 @@ package org.quorate.app.panel.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.IntStream;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -18,6 +20,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.control.Copied;
+import org.quorate.app.widget.grid.EditableGrid;
 import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.compose.fencing.PlannedLevel;
 import org.quorate.compose.fencing.Setups;
@@ -63,6 +66,38 @@ class FencingDialogTest {
         assertThat(Setups.device(window.design(), "fence-pdu-a2").parameter("pcmk_host_map")).contains("node1:6;node3:7");
         window.run(Command.UNDO);
         assertThat(window.design()).isEqualTo(before);
+    }
+
+    @Test
+    void itOpensAtTheNodesWithoutFencing(TestWindow window) throws Exception {
+        Designs cluster = Designs.cluster().nodes(3);
+        IntStream.rangeClosed(1, 30).forEach(number -> cluster.remote("remote" + number));
+        window.open(cluster.fenceEach().remote("remote31").remote("remote32").design());
+        window.run(Command.FENCE_ALL);
+        FencingUser user = new FencingUser(window);
+        user.awaitForecast();
+
+        EditableGrid<?> grid = window.lookup("#fencing-table").query();
+        assertThat(List.of(0, 33, 34)).extracting(grid::isInView).containsExactly(false, true, true);
+        window.fire("#fencing-cancel");
+    }
+
+    @Test
+    void theCoverageIsPendingWhileItIsComputed(TestWindow window) throws Exception {
+        window.open(imported());
+        window.run(Command.FENCE_ALL);
+        FencingUser user = new FencingUser(window);
+        user.awaitForecast();
+
+        try (AutoCloseable _ = window.pauseBackground()) {
+            user.enter("10.0.9.11");
+            Frames.until(() -> window.lookup("#fencing-verdict").query().getOpacity() < 1);
+            assertThat(window.labels("#fencing-table .result > .grid-value")).filteredOn(text -> text != null && !text.isEmpty())
+                    .containsOnly("…");
+        }
+        user.awaitForecast();
+        assertThat(window.lookup("#fencing-verdict").query().getOpacity()).isOne();
+        window.fire("#fencing-cancel");
     }
 
     @Test

@@ -1,0 +1,29 @@
+package org.quorate.app.panel.fencing;
+
+import java.util.stream.Stream;
+import javafx.scene.control.Labeled;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
+
+/// Lets the names in the fencing matrix give way in a narrow panel, so that the result column stays in view. Several names wrap, and
+/// only a very long name is shortened.
+final class MatrixName {
+
+    private static final double LONG_NAME_WIDTH = 120;
+    /// The icon, its gap and the padding.
+    private static final double TRIMMINGS = 36;
+
+    private MatrixName() {
+    }
+
+    static <T extends Labeled> T of(T label) {
+        String[] words = label.getText().split(" ");
+        label.getStyleClass().add(Labels.NAME);
+        label.fontProperty().subscribe(font -> {
+            double widest = Stream.of(words).mapToDouble(word -> ShortNames.width(word, font)).max().orElse(0);
+            label.setMinWidth(Math.ceil(Math.min(widest, LONG_NAME_WIDTH)) + TRIMMINGS);
+            label.setWrapText(words.length > 1 && widest <= LONG_NAME_WIDTH);
+        });
+        return label;
+    }
+}
