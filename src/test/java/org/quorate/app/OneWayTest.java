@@ -136,7 +136,7 @@ class OneWayTest {
                 continue;
             }
             String text = item.getText().replace("__", "");
-            assertThat(text).containsOnlyOnce("_");
+            assertThat(text.replace("crm_", "crm")).containsOnlyOnce("_");
             assertThat(item.isMnemonicParsing()).as(text).isTrue();
             letters.add(Character.toUpperCase(text.charAt(text.indexOf('_') + 1)));
             // The menus with an id list files or lessons.

@@ -33,7 +33,6 @@ import org.testfx.util.WaitForAsyncUtils;
 final class ScreenWalk {
 
     private static final int SECONDS = 180;
-    private static final String OVERLAYS = ".sheet-backdrop, .finder";
     private static final Optional<Path> PICTURES = Optional.ofNullable(System.getProperty("legibility.pictures")).map(Path::of);
 
     enum Size {
@@ -184,7 +183,7 @@ final class ScreenWalk {
         if (front != window.stage()) {
             inspect(screen);
             Frames.after(front::hide);
-        } else if (read(() -> !scene.getRoot().lookupAll(OVERLAYS).isEmpty())) {
+        } else if (read(() -> CutText.sheet(scene).isPresent())) {
             atBothSizes(() -> inspect(screen));
             Frames.after(() -> Event.fireEvent(scene.getFocusOwner(),
                     new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
@@ -192,7 +191,7 @@ final class ScreenWalk {
         } else {
             return false;
         }
-        Frames.until(() -> CutText.frontmost(window.stage()) == window.stage() && scene.getRoot().lookupAll(OVERLAYS).isEmpty());
+        Frames.until(() -> CutText.frontmost(window.stage()) == window.stage() && CutText.sheet(scene).isEmpty());
         return true;
     }
 

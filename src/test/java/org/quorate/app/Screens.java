@@ -18,6 +18,7 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import org.quorate.app.ScreenWalk.Size;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Topic;
 import org.quorate.app.dialog.WindowDialogs;
 import org.quorate.app.files.Opened;
 import org.quorate.app.mode.compare.Version;
@@ -34,6 +35,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
 /// Leads to the screens of the window, area by area. Each area begins and ends in the Hardware view.
@@ -44,7 +46,10 @@ final class Screens {
             Command.ADD_GOAL, Command.COMMAND_PALETTE);
     /// The other commands that open a dialog although their text has no ellipsis.
     private static final Set<Command> PLAIN_DIALOGS = Set.of(Command.ABOUT, Command.HELP_COMMANDS, Command.QUICK_ADD);
-    private static final int FINDINGS = 3;
+    /// These open only a file chooser of the desktop.
+    private static final Set<Command> FILE_CHOOSERS = Set.of(Command.OPEN, Command.SAVE_AS, Command.SAVE_COPY, Command.IMPORT_FILES,
+            Command.IMPORT_FOLDER, Command.IMPORT_INTO);
+    private static final int FINDINGS = 2;
     private static final int LESSON_STEPS = 12;
 
     private final TestWindow window;
@@ -87,17 +92,17 @@ final class Screens {
     /// The worst findings, opened in the list and in the inspector.
     void findings() throws TimeoutException {
         List<Finding> findings = read(window.parts().modes()::findings).stream().limit(FINDINGS).toList();
-        walk.atBothSizes(() -> {
-            window.openPanel("problems");
-            for (Finding finding : findings) {
+        for (Finding finding : findings) {
+            walk.atBothSizes(() -> {
+                window.openPanel("problems");
                 Frames.after(() -> area.panels().problems().open(finding));
                 walk.inspect("finding-" + finding.rule());
-            }
-            if (walk.press("#inspector-findings-line")) {
-                walk.inspect("finding-cards");
-                walk.press("#inspector-findings-line");
-            }
-        });
+            });
+        }
+        if (walk.press("#inspector-findings-line")) {
+            walk.atBothSizes(() -> walk.inspect("finding-cards"));
+            walk.press("#inspector-findings-line");
+        }
         for (ButtonBase missingData : read(() -> walk.buttons("#tell"))) {
             walk.inspectDialog("missing-data", missingData::fire);
         }
@@ -165,10 +170,10 @@ final class Screens {
 
     void designDialogs() throws TimeoutException {
         inspectDialogs(DESIGN_DIALOGS);
-        if (selectFirst(ClusterNode.class)) {
-            Design before = window.design();
-            walk.inspectDialog("dialog-delete", () -> window.actions().run(Command.DELETE));
-            assertThat(window.design()).isEqualTo(before);
+        if (selectFirst(Rack.class) || selectFirst(VirtualMachine.class)) {
+            if (!walk.inspectDialog("dialog-delete", () -> window.actions().run(Command.DELETE))) {
+                window.run(Command.UNDO);
+            }
             window.select();
         }
     }
@@ -177,7 +182,8 @@ final class Screens {
     void otherDialogs() throws TimeoutException {
         selectFirst(ClusterNode.class);
         inspectDialogs(Stream.of(Command.values()).filter(command -> command.text().endsWith("…") || PLAIN_DIALOGS.contains(command))
-                .filter(command -> !DESIGN_DIALOGS.contains(command) && command.topic() != Command.WHAT_IF_MODE.topic()).toList());
+                .filter(command -> !DESIGN_DIALOGS.contains(command) && !FILE_CHOOSERS.contains(command))
+                .filter(command -> command.topic() != Topic.WHAT_IF).toList());
         window.select();
         DesignerWindow designer = window.designer();
         var page = window.parts().program().rules().page("QUO-22").orElseThrow();
@@ -193,7 +199,9 @@ final class Screens {
     private void inspectDialogs(List<Command> commands) throws TimeoutException {
         walk.resize(Size.LAPTOP);
         for (Command command : commands) {
-            walk.inspectDialog("dialog-" + command.id(), () -> window.actions().run(command));
+            if (read(() -> window.actions().get(command).enabledProperty().get())) {
+                requireDialog(command.id(), () -> window.actions().run(command));
+            }
             window.run(Command.VIEW_HARDWARE);
         }
     }

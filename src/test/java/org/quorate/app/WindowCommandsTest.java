@@ -6,6 +6,8 @@ import javafx.event.Event;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Action;
@@ -34,8 +36,12 @@ class WindowCommandsTest {
 
     @Test
     void anUnderscoreIsNoMnemonic(TestWindow window) {
-        assertThat(window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream().flatMap(menu -> menu.getItems().stream())
-                .filter(item -> "menu-compare-crm-simulate".equals(item.getId())))
-                .singleElement().satisfies(item -> assertThat(item.getText()).contains("crm__simulate"));
+        Menu whatIf = window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().get(4);
+        Frames.after(whatIf::show);
+        assertThat(window.lookup("#menu-compare-crm-simulate .text").queryAllAs(Text.class)).extracting(Text::getText)
+                .contains("Compare with crm_simulate");
+        assertThat(window.lookup(".context-menu").queryAllAs(Region.class)).as("a shadow is a white frame without a compositor").isNotEmpty()
+                .allMatch(menu -> menu.getEffect() == null);
+        Frames.after(whatIf::hide);
     }
 }

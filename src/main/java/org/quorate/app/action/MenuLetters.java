@@ -1,7 +1,6 @@
 package org.quorate.app.action;
 
 import java.util.List;
-import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
@@ -49,8 +48,9 @@ final class MenuLetters {
     }
 
     private static boolean hasLetter(MenuItem item, String letter) {
-        return item.isMnemonicParsing() && item.getText() != null
-                && item.getText().replace("__", "").toLowerCase(Locale.ROOT).contains("_" + letter.toLowerCase(Locale.ROOT));
+        String text = item.isMnemonicParsing() && item.getText() != null ? item.getText().replace("__", "") : "";
+        int mark = text.indexOf('_');
+        return mark >= 0 && text.regionMatches(true, mark + 1, letter, 0, 1);
     }
 
     /// Presses Enter on the row, because only the skin can place a submenu.

@@ -26,11 +26,11 @@ final class Mnemonics {
         }
     }
 
-    /// Returns the text of an entry with an underscore before its letter, and its own underscores doubled.
+    /// Returns the text of an entry with an underscore before its letter. JavaFX needs the earlier underscores doubled, and shows the rest
+    /// of the text as it is.
     String marked(int entry, String text) {
-        String escaped = text.replace("_", "__");
-        int at = letter(entry).map(letter -> position(escaped, letter)).orElse(-1);
-        return at < 0 ? escaped : escaped.substring(0, at) + "_" + escaped.substring(at);
+        int at = letter(entry).map(letter -> position(text, letter)).orElse(-1);
+        return at < 0 ? text.replace("_", "__") : text.substring(0, at).replace("_", "__") + "_" + text.substring(at);
     }
 
     private Optional<Character> letter(int entry) {

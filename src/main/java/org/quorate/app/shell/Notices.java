@@ -71,7 +71,7 @@ public final class Notices {
         notes.getChildren().removeIf(note -> id.equals(note.getId()));
     }
 
-    /// Shows a note that stays until it is answered or closed; one with the same id is replaced. Unlike a bar it takes no room from a diagram.
+    /// Shows a note that stays until it is answered or closed; one with the same id is replaced.
     public void offer(String id, String text, Map<String, Runnable> answers) {
         close(id);
         Note note = note(text, answers);

@@ -5,13 +5,16 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Cell;
@@ -57,8 +60,7 @@ public final class CutText {
         return WaitForAsyncUtils.waitForAsyncFx(TimeUnit.SECONDS.toMillis(30), () -> {
             Window front = frontmost(window);
             Parent root = front.getScene().getRoot();
-            Node sheet = root.lookup(".sheet-backdrop");
-            List<Fault> faults = new ArrayList<>(in(sheet == null ? root : sheet));
+            List<Fault> faults = new ArrayList<>(in(sheet(front.getScene()).orElse(root)));
             boolean isDialog = front != window && root.lookup(".dialog-pane") != null;
             if (isDialog && (front.getWidth() > window.getWidth() || front.getHeight() > window.getHeight())) {
                 faults.add(Fault.of(Kind.CLIPPED, "a dialog of " + front.getWidth() + " by " + front.getHeight(), root));
@@ -70,6 +72,11 @@ public final class CutText {
     public static Window frontmost(Window window) {
         List<Window> open = Window.getWindows().stream().filter(each -> !(each instanceof Tooltip)).toList();
         return open.contains(window) ? open.getLast() : window;
+    }
+
+    /// The modal sheet or the search, which lie over the rest of their window.
+    public static Optional<Node> sheet(Scene scene) {
+        return Stream.of(".sheet-backdrop", ".finder").map(scene::lookup).filter(Objects::nonNull).findFirst();
     }
 
     /// Inspects one part of a window. On the JavaFX thread.
@@ -102,8 +109,8 @@ public final class CutText {
         if (node instanceof Text text && !(text instanceof FontIcon)) {
             inspectText(text, index);
         } else if (node instanceof TextFlow flow) {
-            String words = flow.getChildren().stream().map(child -> child instanceof Text text ? text.getText() : " ")
-                    .collect(Collectors.joining());
+            String words = flow.getChildren().stream().filter(Node::isManaged)
+                    .map(child -> child instanceof Text text ? text.getText() : " ").collect(Collectors.joining());
             inspectLines(words, flow.getLayoutInfo(), flow);
         } else if (node instanceof Button button && (button.isDefaultButton() || button.getStyleClass().contains("accent"))) {
             inspectMainButton(button, clipping);
@@ -155,7 +162,7 @@ public final class CutText {
         }
         boolean isInCell = ancestor(label, Cell.class).filter(cell -> !(cell instanceof ListCell)).isPresent();
         boolean isButton = label instanceof ButtonBase || label.getParent() instanceof ButtonBase;
-        return !isButton && (isInCell || isName(label.getText()));
+        return isName(label.getText()) || (isInCell && !isButton);
     }
 
     /// One word that no dictionary has, such as `node1` or `web-ip`.
@@ -207,7 +214,8 @@ public final class CutText {
     private static boolean covers(Node above, Node text) {
         if (above instanceof Text other) {
             // The bounds of the spans of one paragraph overlap.
-            boolean isSameParagraph = ancestor(other, TextFlow.class).filter(flow -> flow == text.getParent()).isPresent();
+            Optional<TextFlow> paragraph = ancestor(other, TextFlow.class);
+            boolean isSameParagraph = paragraph.isPresent() && paragraph.equals(ancestor(text, TextFlow.class));
             return !other.getText().isBlank() && !isSameParagraph && !isFrozenPart(above, text);
         }
         return isOpaque(above) && !isFrozenPart(above, text);

@@ -1,5 +1,6 @@
 package org.quorate.app.panel.inspector;
 
+import atlantafx.base.controls.Spacer;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -10,26 +11,26 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.quorate.app.widget.control.Buttons;
-import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.WrappedButton;
 import org.quorate.app.widget.finding.FindingCard;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.text.Count;
 
-/// The findings of the selected object, below the inspector's fields, where a new finding moves no field. One line until it is opened.
+/// The findings of the selected object, below the inspector's fields, where a new finding moves no field. It shows only
+/// the worst one until it is opened.
 final class FindingsBar extends VBox {
 
     private static final int CARDS = 3;
 
     private final BiConsumer<Finding, Fix> fix;
     private final Consumer<Finding> explain;
-    private final Label message = new Label();
+    private final Label message = Labels.wrapped("");
+    private final Label rule = Labels.of("", "mono", "muted");
     private final Label count = Labels.of("", "muted");
     private final VBox cards = new VBox();
     private final ScrollPane details = new ScrollPane(cards);
@@ -40,24 +41,16 @@ final class FindingsBar extends VBox {
         this.fix = fix;
         this.explain = explain;
         setId("inspector-findings");
-        message.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(message, Priority.ALWAYS);
-        count.setMinWidth(USE_PREF_SIZE);
         count.setContentDisplay(ContentDisplay.RIGHT);
-        HBox words = new HBox(message, count);
-        words.setAlignment(Pos.CENTER_LEFT);
-        words.setSpacing(8);
-        Button line = Buttons.of("", () -> {
+        HBox summary = new HBox(8, rule, new Spacer(), count);
+        summary.setAlignment(Pos.CENTER_LEFT);
+        Button line = new WrappedButton(new VBox(2, summary, message), () -> {
             isOpen = !isOpen;
             show(findings);
         });
         line.setId("inspector-findings-line");
-        line.setGraphic(words);
-        line.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-        line.setMinWidth(0);
-        line.setMaxWidth(Double.MAX_VALUE);
+        message.managedProperty().bind(message.visibleProperty());
         line.accessibleTextProperty().bind(message.textProperty());
-        Hints.on(line, message::getText);
         cards.getStyleClass().add("cards");
         details.setFitToWidth(true);
         getChildren().addAll(line, details);
@@ -82,7 +75,10 @@ final class FindingsBar extends VBox {
         present.stream().findFirst().ifPresent(worst -> {
             getStyleClass().setAll("findings-bar", worst.severity().word());
             message.setText(worst.message());
-            message.setGraphic(Severities.icon(worst.severity(), 16));
+            // The first card repeats the message.
+            message.setVisible(!isOpen);
+            rule.setText(worst.rule());
+            rule.setGraphic(Severities.icon(worst.severity(), 16));
             count.setText(Count.of(present.size(), "finding"));
             count.setGraphic(Icons.of(isOpen ? "mdi2c-chevron-down" : "mdi2c-chevron-up"));
         });

@@ -115,7 +115,7 @@ final class RemedyPart extends VBox {
         }
         boolean asks = trials.stream().anyMatch(trial -> trial.fix().choice());
         getChildren().clear();
-        getChildren().add(Labels.wrapped(trials.size() == 1 ? "Fix: " + trials.getFirst().fix().label()
+        getChildren().add(Labels.wrapped(trials.size() == 1 ? "Fix: " + trials.getFirst().label()
                 : asks ? "Choose a fix" : "Fixes", "strong"));
         ToggleGroup group = new ToggleGroup();
         if (trials.size() > 1) {
@@ -147,7 +147,7 @@ final class RemedyPart extends VBox {
     }
 
     private RadioButton choice(Trial trial, ToggleGroup group) {
-        RadioButton choice = new RadioButton(trial.fix().label());
+        RadioButton choice = new RadioButton(trial.label());
         choice.setMnemonicParsing(false);
         choice.setWrapText(true);
         choice.setMinHeight(USE_PREF_SIZE);

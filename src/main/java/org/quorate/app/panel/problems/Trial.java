@@ -52,6 +52,11 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
         return findings.stream().filter(finding -> !known.contains(Cause.about(finding)));
     }
 
+    /// The label of the fix, with the mark that unsafe advice has too.
+    String label() {
+        return prices.isEmpty() ? fix.label() : fix.label() + " (unsafe)";
+    }
+
     /// Whether it is safe, and nothing new is found with it.
     boolean isHarmless() {
         return come.isEmpty() && prices.isEmpty();

@@ -15,6 +15,7 @@ import org.quorate.app.widget.assumption.AssumptionFields;
 import org.quorate.app.widget.control.Cards;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
@@ -27,7 +28,7 @@ final class UnjudgedFoot extends HBox {
     private final DesignSession session;
     private final Consumer<MissingFact> open;
     private final Label count = Labels.of("Checking", "strong");
-    private final Label reasons = new Label();
+    private final Label reasons = Labels.wrapped("");
     private final Hyperlink tell = new Hyperlink("Add missing data…");
     private List<MissingFact> facts = List.of();
 
@@ -43,6 +44,9 @@ final class UnjudgedFoot extends HBox {
         tell.setVisible(false);
         tell.setOnAction(_ -> Cards.show(tell, card()));
         reasons.setMaxWidth(Double.MAX_VALUE);
+        reasons.setPrefWidth(0);
+        reasons.widthProperty().subscribe(this::showReasons);
+        setMinHeight(USE_PREF_SIZE);
         HBox.setHgrow(reasons, Priority.ALWAYS);
         getChildren().addAll(Icons.of("mdi2h-help-circle-outline", "unknown-icon"), count, reasons, tell);
     }
@@ -50,9 +54,22 @@ final class UnjudgedFoot extends HBox {
     void show(Judged judged) {
         facts = MissingFact.of(judged.result());
         count.setText(words(judged.result().unjudged().size()));
-        reasons.setText(facts.stream().map(MissingFact::reason).collect(Collectors.joining(" ")));
+        showReasons();
         reasons.setTooltip(facts.isEmpty() ? null : new Tooltip(facts.stream().map(MissingFact::reason).collect(Collectors.joining("\n"))));
         tell.setVisible(!facts.isEmpty() || !gaps().isEmpty());
+    }
+
+    /// Shows the first reason, and as many further whole reasons as fit on its line. The card lists all.
+    private void showReasons() {
+        String shown = "";
+        for (MissingFact fact : facts) {
+            String longer = (shown + " " + fact.reason()).strip();
+            if (!shown.isEmpty() && ShortNames.width(longer, reasons.getFont()) > reasons.getWidth()) {
+                break;
+            }
+            shown = longer;
+        }
+        reasons.setText(shown);
     }
 
     /// `10 rules skipped`

@@ -36,6 +36,8 @@ import org.quorate.text.Titles;
 public final class QuorumPanel implements Panel {
 
     private static final double VOTES_WIDTH = 300;
+    /// In a narrower panel, the failures are below the votes.
+    private static final double TWO_COLUMNS = 720;
 
     private final DesignSession session;
     private final Consumer<ElementId> go;
@@ -43,6 +45,7 @@ public final class QuorumPanel implements Panel {
     private final Derived<Meaning, QuorumWords> words;
     private final PendingMark pending;
     private final VBox page = new VBox();
+    private final GridPane columns = new GridPane(24, 8);
     private final ScrollPane scroll = new ScrollPane(page);
 
     /// @param go      selects an element and brings it into view
@@ -54,6 +57,7 @@ public final class QuorumPanel implements Panel {
         page.getStyleClass().add("quorum");
         scroll.setId("quorum");
         scroll.setFitToWidth(true);
+        scroll.widthProperty().subscribe(this::arrange);
         words = new Derived<>(session, _ -> session.meaning(), meaning -> new QuorumWords(meaning.facts()),
                 tasks.background(), tasks.foreground(), Duration.ZERO, scroll.sceneProperty().isNotNull());
         pending = new PendingMark(words.freshness());
@@ -105,8 +109,17 @@ public final class QuorumPanel implements Panel {
         state.missingFile().map(this::missingFile).ifPresent(page.getChildren()::add);
         if (state.kind() != QuorumState.Kind.NO_NODES) {
             GridPane losses = losses(words);
-            HBox.setHgrow(losses, Priority.ALWAYS);
-            page.getChildren().add(new HBox(24, votes(words), losses));
+            GridPane.setHgrow(losses, Priority.ALWAYS);
+            columns.getChildren().setAll(votes(words), losses);
+            arrange();
+            page.getChildren().add(columns);
+        }
+    }
+
+    private void arrange() {
+        boolean isNarrow = scroll.getWidth() < TWO_COLUMNS;
+        if (!columns.getChildren().isEmpty()) {
+            GridPane.setConstraints(columns.getChildren().getLast(), isNarrow ? 0 : 1, isNarrow ? 1 : 0);
         }
     }
 
@@ -149,7 +162,7 @@ public final class QuorumPanel implements Panel {
         table.setId("quorum-losses");
         table.getColumnConstraints().addAll(new ColumnConstraints(90, Region.USE_COMPUTED_SIZE, 200),
                 new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, Region.USE_PREF_SIZE),
-                new ColumnConstraints(60, 120, Double.MAX_VALUE, Priority.ALWAYS, HPos.LEFT, true));
+                new ColumnConstraints(Region.USE_COMPUTED_SIZE, 120, Double.MAX_VALUE, Priority.ALWAYS, HPos.LEFT, true));
         if (words.table().tolerated().isEmpty()) {
             addLine(table, Labels.wrapped("Further failures are not listed, because the computed votes already give no quorum.", "muted"));
             return table;
@@ -161,13 +174,15 @@ public final class QuorumPanel implements Panel {
             addLine(table, Labels.wrapped("No single failure in this design removes a vote."));
         }
         addLine(table, Labels.of("Simultaneous node failures", "column-title"));
-        words.counts().forEach(row -> addRow(table, new Label(row.lost()), row));
+        words.counts().forEach(row -> addRow(table, Labels.wrapped(row.lost()), row));
         return table;
     }
 
     private Hyperlink link(QuorumTable.Row loss) {
         Hyperlink name = new Hyperlink(Titles.brief(loss.lost()));
         name.setMnemonicParsing(false);
+        name.setWrapText(true);
+        name.setMinHeight(Region.USE_PREF_SIZE);
         loss.element().ifPresent(element -> name.setOnAction(event -> go.accept(element)));
         return name;
     }

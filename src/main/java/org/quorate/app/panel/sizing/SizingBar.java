@@ -9,6 +9,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
@@ -33,6 +34,8 @@ import org.quorate.text.Count;
 public final class SizingBar extends HBox {
 
     private static final String PENDING = "…";
+    /// In a wider bar, only the connections wrap.
+    private static final double NARROW = 800;
 
     private final DesignSession session;
     private final Newest counting;
@@ -61,6 +64,10 @@ public final class SizingBar extends HBox {
         details.setMinWidth(USE_PREF_SIZE);
         details.setOnAction(_ -> showBreakdown(details));
         getChildren().add(details);
+        widthProperty().subscribe(width -> {
+            double least = width.doubleValue() < NARROW ? USE_COMPUTED_SIZE : USE_PREF_SIZE;
+            List.of(members, votes, probes).forEach(row -> ((Region) row.getParent()).setMinWidth(least));
+        });
         session.listen((_, _) -> refresh());
         sceneProperty().subscribe(this::refresh);
     }
@@ -170,7 +177,7 @@ public final class SizingBar extends HBox {
     private HBox figure(String id, String title) {
         HBox row = new HBox(7, value(PENDING));
         row.setAlignment(Pos.CENTER_LEFT);
-        VBox figure = new VBox(2, Labels.of(title, "sizing-title"), row);
+        VBox figure = new VBox(2, Labels.wrapped(title, "sizing-title"), row);
         figure.setId("sizing-" + id);
         figure.getStyleClass().add("sizing-figure");
         figure.setOnMouseClicked(_ -> showBreakdown(figure));
@@ -197,10 +204,7 @@ public final class SizingBar extends HBox {
         return label;
     }
 
-    /// Only long notes are shortened in a narrow window.
     private static Label note(String text) {
-        Label label = Labels.of(text, "muted", "sizing-note");
-        label.setMinWidth(text.length() < 12 ? USE_PREF_SIZE : 0);
-        return label;
+        return Labels.wrapped(text, "muted", "sizing-note");
     }
 }

@@ -11,9 +11,11 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.ShortNames;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
+import org.quorate.text.Abbreviations;
 
 /// Draws the stacks side by side, with corosync at one height and what talks to each other at another, so that all lines are straight.
 final class StackDiagram extends Pane {
@@ -32,6 +34,7 @@ final class StackDiagram extends Pane {
 
     private final Consumer<List<ElementId>> go;
     private final Consumer<Optional<Daemon>> point;
+    private Abbreviations names = new Abbreviations(List.of());
 
     /// @param go    selects objects
     /// @param point is told which daemon is pointed at
@@ -47,6 +50,7 @@ final class StackDiagram extends Pane {
     /// @param room  the width that there is
     void show(StackView view, int links, double room) {
         getChildren().clear();
+        names = new Abbreviations(view.columns().stream().map(column -> column.node().name()).toList());
         int count = view.columns().size();
         double width = Math.floor(Math.min(WIDEST, (room - GAP * (count - 1)) / count));
         for (int i = 0; i < count; i++) {
@@ -68,14 +72,12 @@ final class StackDiagram extends Pane {
         ground.pseudoClassStateChanged(SELECTED, selected);
         Kind kind = column.kind();
         place(Kinds.icon(kind, 20), x + INSET, 14);
-        Label name = place(new Label(column.node().name()), x + INSET + 27, 8, width - 2 * INSET - 27, 18, "stack-name");
-        name.setTooltip(new Tooltip(column.node().name()));
+        Label name = place(ShortNames.in(new Label(column.node().name()), () -> names), x + INSET + 27, 8, width - 2 * INSET - 27, 18, "stack-name");
         leads(name, List.of(column.node().machine().orElse(column.node().element())));
         place(new Label(column.node().kind().term()), x + INSET + 27, 26, width - 2 * INSET - 27, 16, "stack-kind", kind.style());
         double y = DAEMONS - 14 - column.resources().size() * (SMALL + 6);
         for (StackColumn.Box box : column.resources()) {
-            Label resource = place(new Label(box.text()), x + INSET, y, width - 2 * INSET, SMALL, "stack-resource", box.kind().style());
-            resource.setTooltip(new Tooltip(box.text()));
+            Label resource = place(Labels.name(box.text()), x + INSET, y, width - 2 * INSET, SMALL, "stack-resource", box.kind().style());
             leads(resource, box.elements());
             y += SMALL + 6;
         }
@@ -87,8 +89,7 @@ final class StackDiagram extends Pane {
                 place(new Label("– " + LACKING.get(i)), x + INSET - 3, DAEMONS + SMALL + 14 + i * 22, width - INSET + 3, 18, "stack-lack");
             }
         }
-        place(new Label(column.machine()), x + INSET, MACHINE, width - 2 * INSET, 36, "stack-machine")
-                .setTooltip(new Tooltip(column.machine()));
+        place(Labels.name(column.machine()), x + INSET, MACHINE, width - 2 * INSET, 36, "stack-machine");
     }
 
     /// @param mirrored controld stands at the right, beside the node that it talks to

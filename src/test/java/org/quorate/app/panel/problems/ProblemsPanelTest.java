@@ -246,6 +246,7 @@ class ProblemsPanelTest {
         window.select(Designs.id("loc-web-nod1"));
         window.settle();
         Topology unchanged = window.design().topology();
+        assertThat(window.labels("#inspector-findings-line .label")).contains("RES-05");
 
         window.fire("#inspector-findings-line");
         window.fire("#fix-RES-05");
@@ -270,6 +271,8 @@ class ProblemsPanelTest {
         window.settle();
         assertThat(window.design().topology()).isEqualTo(unchanged);
         assertThat(window.labels(".opened-finding .label")).contains("Unsafe: archive would stay stopped.");
+        assertThat(window.lookup(".finding-choice > *").queryAllAs(Node.class)).filteredOn(Labeled.class::isInstance)
+                .anyMatch(choice -> ((Labeled) choice).getText().endsWith(" (unsafe)"));
 
         window.select(unchanged.named(OrderConstraint.class, "index-first").orElseThrow().id());
         window.settle();

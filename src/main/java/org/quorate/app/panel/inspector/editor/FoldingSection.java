@@ -38,6 +38,7 @@ public final class FoldingSection extends VBox {
         line.getStyleClass().add("section-line");
         HBox.setHgrow(line, Priority.ALWAYS);
         HBox head = new HBox(heading, line);
+        head.setMinHeight(USE_PREF_SIZE);
         head.getStyleClass().add("section-head");
         words.getStyleClass().addAll("muted", "section-note");
         words.setMnemonicParsing(false);
@@ -68,10 +69,12 @@ public final class FoldingSection extends VBox {
                 .forEach(section -> ((FoldingSection) section).fold(false));
     }
 
-    /// Changes the title to one that may contain a long name, and is shortened if it does not fit.
+    /// Changes the title to one that may contain a long name, and wraps if it does not fit.
     public void title(String title) {
         heading.setText(title);
         heading.setMinWidth(0);
+        heading.setWrapText(true);
+        words.setMinWidth(USE_PREF_SIZE);
     }
 
     /// Adds fields to the section of a form that has a title.

@@ -161,7 +161,7 @@ public final class NodeSections extends VBox {
                 .ifPresent(element -> name.setGraphic(Kinds.icon(Kinds.of(element, session.facts()), 16)));
         name.setMnemonicParsing(false);
         name.setOnAction(_ -> go.accept(peer.element()));
-        return row(name, peer.detail());
+        return row(name, Labels.wrapped(peer.detail(), "muted"));
     }
 
     private static HBox level(NodeSummary.Level level) {
@@ -170,13 +170,12 @@ public final class NodeSections extends VBox {
         Label verdict = new Label("", FencingPanel.icon(level.verdict()));
         verdict.setAccessibleText(level.verdict().text());
         Hints.on(verdict, level.devices() + ": " + level.verdict().text());
-        HBox row = row(method, level.devices());
+        HBox row = row(method, Labels.name(level.devices(), "muted"));
         row.getChildren().add(verdict);
         return row;
     }
 
-    private static HBox row(Region first, String detail) {
-        Label right = Labels.of(detail, "muted");
+    private static HBox row(Region first, Label right) {
         right.setMaxWidth(Double.MAX_VALUE);
         right.setAlignment(Pos.CENTER_RIGHT);
         HBox.setHgrow(right, Priority.ALWAYS);
