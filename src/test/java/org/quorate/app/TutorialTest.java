@@ -13,33 +13,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Verdict;
 import org.quorate.app.action.Command;
-import org.quorate.finding.Severity;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.sweep.Fenceability;
 
 /// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
 ///
 /// - ``Click **BUTTON**.``, ``Choose **MENU > ITEM**.``, each optionally with ``and name the file `NAME` ``
 /// - ``Click **ENTRY** in the palette.``, optionally with `three times`
+/// - ``Click **ENTRY** in the status bar.``, ``Click **ENTRY** in the menu.``
 /// - ``Type `TEXT` in **FIELD**.``, optionally with `and press Enter`
 /// - ``Type `TEXT` and press Enter.``, `Press Enter.`: both go to whatever has the focus
 /// - ``Select **ITEM** in **LIST**.``
 /// - ``Click `OBJECT` on the canvas.``, or the same with `Shift+click`
 ///
-/// All other bold text must be visible in the window at that point. `-Dtutorial.pictures=true` also writes the page's pictures.
+/// A step must answer a menu that has opened. All other bold text must be visible in the window at that point, on a laptop's screen. `-Dtutorial.pictures=true` also writes the page's pictures.
 @ExtendWith(WindowExtension.class)
 class TutorialTest {
 
     private static final Path PAGE = Path.of("docs/tutorial.md");
+    /// A screen of 1366 x 768 without a title bar.
+    private static final double WIDTH = 1366;
+    private static final double HEIGHT = 740;
     private static final String BOLD = "\\*\\*([^*]+)\\*\\*";
     private static final String CODE = "`([^`]+)`";
     private static final String FILE = "(?: and name the file " + CODE + ")?";
@@ -55,6 +61,8 @@ class TutorialTest {
             "Press Enter", (user, _) -> new TrialUser(user).press("Enter"),
             "Click " + BOLD + " in the palette( three times)?",
             (user, words) -> user.clickInPalette(words.group(1), words.group(2) == null ? 1 : 3),
+            "Click " + BOLD + " in the status bar", (user, words) -> user.clickInStatusBar(words.group(1)),
+            "Click " + BOLD + " in the menu", (user, words) -> new TrialUser(user).chooseOffer(words.group(1)),
             "Select " + BOLD + " in " + BOLD, (user, words) -> user.select(words.group(1), words.group(2)),
             "(Click|Shift\\+click) " + CODE + " on the canvas",
             (user, words) -> user.clickOnCanvas(words.group(2), words.group(1).startsWith("Shift")));
@@ -66,9 +74,17 @@ class TutorialTest {
     @Test
     void leadsFromTheWelcomePageToAScriptForAClusterWithoutFindings(TestWindow window) throws Exception {
         try (TutorialUser user = new TutorialUser(window)) {
+            Frames.after(() -> {
+                user.front().getWindow().setWidth(WIDTH);
+                user.front().getWindow().setHeight(HEIGHT);
+            });
             for (String line : Files.readAllLines(PAGE)) {
                 Matcher number = STEP_NUMBER.matcher(line);
-                String rest = number.find() ? perform(user, line.substring(number.end())) : line;
+                boolean isStep = number.find();
+                if (isStep && !user.openMenu().isEmpty()) {
+                    assertThat(line).as("the step after %s has opened", user.openMenu()).contains(" in the menu.");
+                }
+                String rest = isStep ? perform(user, line.substring(number.end())) : line;
                 for (MatchResult shown : Pattern.compile(BOLD).matcher(rest).results().toList()) {
                     user.read(shown.group(1));
                 }
@@ -77,10 +93,16 @@ class TutorialTest {
                     user.takePicture(PAGE.resolveSibling(picture.group(1)));
                 }
             }
+            assertThat(user.statusBar()).extracting(ButtonBase::getAccessibleText).filteredOn(entry -> !entry.matches("\\w+, complete: .*"))
+                    .satisfiesExactly(fencing -> assertThat(fencing).startsWith("Fencing, open: 4 of 4 can be fenced"),
+                            findings -> assertThat(findings).matches("Findings, open: \\d+ rules skipped"));
         }
 
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
-        assertThat(new Checker(Rules.standard()).check(saved).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(new Checker(Rules.standard()).check(saved).findings()).isEmpty();
+        Fenceability fenceability = Fenceability.of(Facts.of(saved.topology()));
+        assertThat(fenceability.kind()).as("open only for lack of data").isEqualTo(Verdict.Kind.UNKNOWN);
+        assertThat(fenceability.missingFact()).get().asString().contains("power").doesNotContain("cabl");
         GoalMatrix goals = new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology()));
         assertThat(goals.verdict()).contains(GoalVerdict.MET);
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()

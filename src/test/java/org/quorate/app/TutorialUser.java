@@ -17,6 +17,7 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
@@ -128,9 +129,26 @@ final class TutorialUser implements AutoCloseable {
         return await("control " + id, () -> shown(Node.class).filter(each -> id.equals(each.getId())).findFirst());
     }
 
-    /// Fails unless the text is visible.
+    /// Fails unless the text is visible, in the window or in its open menu.
     void read(String text) {
-        await("text " + text, () -> shown(Text.class).filter(each -> each.getText().contains(text)).findFirst());
+        await("text " + text,
+                () -> Stream.concat(shown(Text.class).map(Text::getText), openMenu().stream()).filter(each -> each.contains(text)).findFirst());
+    }
+
+    /// Returns the entries of the context menu that is open, if any.
+    List<String> openMenu() {
+        return Window.getWindows().stream().filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> ((ContextMenu) menu).getItems().stream()).map(TutorialUser::label).toList();
+    }
+
+    /// Returns the entries of the status bar, from left to right.
+    List<ButtonBase> statusBar() {
+        return onFx(() -> shown(ButtonBase.class).filter(each -> each.getStyleClass().contains("status-step")).toList());
+    }
+
+    void clickInStatusBar(String title) throws TimeoutException {
+        ButtonBase entry = statusBar().stream().filter(each -> each.getAccessibleText().startsWith(title + ",")).findFirst().orElseThrow();
+        activate(entry::fire, null);
     }
 
     void takePicture(Path file) {
