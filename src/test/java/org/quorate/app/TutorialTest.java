@@ -38,7 +38,8 @@ import org.quorate.simulate.sweep.Fenceability;
 /// - ``Select **ITEM** in **LIST**.``
 /// - ``Click `OBJECT` on the canvas.``, or the same with `Shift+click`
 ///
-/// A step must answer a menu that has opened. All other bold text must be visible in the window at that point, on a laptop's screen. `-Dtutorial.pictures=true` also writes the page's pictures.
+/// A step must answer a menu that has opened. All other bold text must be visible in the window at that point, on a laptop's screen.
+/// `-Dtutorial.pictures=true` also writes the page's pictures.
 @ExtendWith(WindowExtension.class)
 class TutorialTest {
 

@@ -132,7 +132,8 @@ final class TutorialUser implements AutoCloseable {
     /// Fails unless the text is visible, in the window or in its open menu.
     void read(String text) {
         await("text " + text,
-                () -> Stream.concat(shown(Text.class).map(Text::getText), openMenu().stream()).filter(each -> each.contains(text)).findFirst());
+                () -> Stream.concat(shown(Text.class).map(Text::getText), openMenu().stream()).filter(each -> each.contains(text))
+                        .findFirst());
     }
 
     /// Returns the entries of the context menu that is open, if any.

@@ -123,7 +123,8 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
                     "The design specifies no address for " + Names.listed(names, MOST_NAMES) + ".")
                     .withBrief(lacking.size() + " missing");
         }
-        List<String> floating = facts.topology().all(Primitive.class).filter(each -> lacksAddress(each, facts)).map(Primitive::name).toList();
+        List<String> floating = facts.topology().all(Primitive.class).filter(each -> lacksAddress(each, facts)).map(Primitive::name)
+                .toList();
         if (!floating.isEmpty()) {
             return StepState.of(Mark.OPEN, "missing for " + (floating.size() == 1 ? floating.getFirst() : floating.size() + " resources"),
                     CheckedSteps.FINDINGS, "The design specifies no address for " + Names.listed(floating, MOST_NAMES) + ".")

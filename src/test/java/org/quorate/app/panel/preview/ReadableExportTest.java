@@ -64,7 +64,8 @@ class ReadableExportTest {
 
     @Test
     void eachMainFormatShows80ColumnsAnd20LinesBelowTwoRowsOfControls() throws Exception {
-        window.open(Designs.cluster().nodes(2).remote("far").resource("vip", "ocf:heartbeat:IPaddr2").resource("fs", "ocf:heartbeat:Filesystem")
+        window.open(Designs.cluster().nodes(2).remote("far").resource("vip", "ocf:heartbeat:IPaddr2").resource("fs",
+                "ocf:heartbeat:Filesystem")
                 .resource("vm", "ocf:heartbeat:VirtualDomain").property("stonith-enabled", "false").design());
         window.run(Command.EXPORT);
         for (double width : List.of(WIDTH, 1280.0)) {
@@ -91,7 +92,8 @@ class ReadableExportTest {
         double height = script().getHeight() - script().getInsets().getTop() - script().getInsets().getBottom();
         assertThat(height / lineHeight).as("lines").isGreaterThanOrEqualTo(20);
         assertThat(lines).allSatisfy(line -> {
-            assertThat(line.getWidth() - line.getInsets().getLeft()).as("80 columns").isGreaterThanOrEqualTo(sample.getLayoutBounds().getWidth());
+            assertThat(line.getWidth() - line.getInsets().getLeft()).as("80 columns").isGreaterThanOrEqualTo(sample.getLayoutBounds()
+                    .getWidth());
             assertThat(inScene(line).getMaxX()).isLessThanOrEqualTo(inScene(script()).getMaxX());
         });
     }
