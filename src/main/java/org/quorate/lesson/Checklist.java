@@ -16,7 +16,23 @@ public final class Checklist {
 
     /// @param instead  how it is, where it is not met; may be empty
     /// @param scenario what has to be played to see it
-    public record Item(boolean isMet, String text, String instead, Optional<Scenario> scenario) {}
+    /// @param required the goal that it misses, without its scenario; empty if `text` is true as it stands
+    public record Item(boolean isMet, String text, String instead, Optional<Scenario> scenario, Optional<String> required) {
+
+        private static Item ofFact(boolean isMet, String text, String instead) {
+            return new Item(isMet, text, instead, Optional.empty(), Optional.empty());
+        }
+
+        /// Returns words that cannot be mistaken for a fact about the design, also without a label such as "not met".
+        public String heading() {
+            return required.map("Required: "::concat).orElse(text);
+        }
+
+        /// Returns how it is instead, and in which scenario. May be empty.
+        public String detail() {
+            return instead.isEmpty() ? "" : scenario.map(Scenario::name).orElse("Now") + ": " + instead;
+        }
+    }
 
     public static List<Item> of(Lesson lesson, Score score) {
         List<Item> items = new ArrayList<>();
@@ -24,14 +40,14 @@ public final class Checklist {
                 .filter(goal -> lesson.areMistakesSought() && goal.rule().filter(lesson.goals().gone()::contains).isPresent()).toList();
         List<Goal> mended = sought.stream().filter(Goal::isMet).toList();
         if (sought.size() == 1) {
-            items.add(new Item(!mended.isEmpty(), "the fault in the starting design is fixed", "", Optional.empty()));
+            String state = mended.isEmpty() ? "not fixed" : "fixed";
+            items.add(Item.ofFact(!mended.isEmpty(), "the fault in the starting design is " + state, ""));
         } else if (!sought.isEmpty()) {
-            items.add(new Item(mended.size() == sought.size(), "%d of %d mistakes fixed".formatted(mended.size(), sought.size()), "",
-                    Optional.empty()));
+            items.add(Item.ofFact(mended.size() == sought.size(), "%d of %d mistakes fixed".formatted(mended.size(), sought.size()), ""));
             mended.forEach(goal -> items.add(item(lesson, score, goal)));
         }
         sought.stream().filter(goal -> goal.causes().stream().noneMatch(Goal.Cause::isHidden)).flatMap(goal -> goal.actual().stream())
-                .forEach(actual -> items.add(new Item(false, "mistake found, but not fixed", actual, Optional.empty())));
+                .forEach(actual -> items.add(Item.ofFact(false, "mistake found, but not fixed", actual)));
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
         return items;
@@ -40,9 +56,8 @@ public final class Checklist {
     private static Item item(Lesson lesson, Score score, Goal goal) {
         if (goal.fault().isPresent()) {
             String fault = goal.fault().get();
-            return new Item(goal.isMet(), (goal.isMet() ? "fixed: " : "to fix: ") + fault,
-                    goal.actual().filter(_ -> goal.causes().size() != 1 || !goal.causes().getFirst().isFault()).orElse(""),
-                    Optional.empty());
+            return Item.ofFact(goal.isMet(), (goal.isMet() ? "fixed: " : "to fix: ") + fault,
+                    goal.actual().filter(_ -> goal.causes().size() != 1 || !goal.causes().getFirst().isFault()).orElse(""));
         }
         boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
         String text =
@@ -53,6 +68,7 @@ public final class Checklist {
                 .map(Goal.Cause::finding).collect(Collectors.toSet());
         boolean isToldElsewhere =
                 !goal.causes().isEmpty() && goal.causes().stream().allMatch(cause -> cause.isHidden() || listed.contains(cause.finding()));
-        return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario());
+        Optional<String> required = Optional.of(goal.scenario().isPresent() ? goal.expected() : text).filter(_ -> !goal.isMet());
+        return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario(), required);
     }
 }

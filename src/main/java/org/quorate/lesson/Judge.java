@@ -1,6 +1,7 @@
 package org.quorate.lesson;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +23,6 @@ import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
-import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -36,7 +36,7 @@ public final class Judge {
     /// the goal of every lesson, for intentions are always locked
     static final String UNTOUCHED = "locked objects are unchanged";
     static final String PLUGGED = "every power supply is connected";
-    private static final String UNFOUND = "a mistake from the starting design is not fixed yet";
+    static final String UNFOUND = "a mistake from the starting design is not fixed yet";
 
     private static final int POINTS = 10;
     private static final int MOST_NAMES = 4;
@@ -103,6 +103,25 @@ public final class Judge {
         return POINTS * open().size();
     }
 
+    /// Returns the failure that shows the repair: one that the starting design does not survive, and preferably one that a question
+    /// has shown. Empty if the lesson has no scenario that fits the design.
+    public Optional<Replay> replay(Design repaired) {
+        List<Scenario> missed = atStart.stream().filter(goal -> !goal.isMet()).flatMap(goal -> goal.scenario().stream()).toList();
+        List<Scenario> candidates = new ArrayList<>();
+        lesson.questions().reversed().forEach(question -> lesson.scenario(question.play()).ifPresent(candidates::add));
+        candidates.addAll(lesson.scenarios());
+        candidates.sort(Comparator.comparing(scenario -> !missed.contains(scenario)));
+        WhatIf whatIf = WhatIf.of(Facts.of(repaired.topology()), Engine.BUILT_IN);
+        for (Scenario scenario : candidates) {
+            try {
+                return Optional.of(new Replay(scenario, new PlayedScenario(whatIf, scenario).verdict()));
+            } catch (UnclearEventException removed) {
+                // A repair may remove an object that only a question names.
+            }
+        }
+        return Optional.empty();
+    }
+
     /// What was changed although the lesson wants it as it is.
     public List<String> locked(Design design) {
         return locked(contents.changedTo(Contents.of(design)));
@@ -140,18 +159,18 @@ public final class Judge {
         List<Goal> goals = new ArrayList<>();
         List<Thing> changed = contents.changedTo(Contents.of(design));
         goals.add(without(lesson.goals().cleanly(),
-                findings.stream().filter(finding -> finding.severity().compareTo(lesson.goals().clean()) <= 0).toList(), design, changed));
+                findings.stream().filter(finding -> finding.severity().compareTo(lesson.goals().clean()) <= 0).toList(), checked, changed));
         lesson.goals().gone().forEach(rule -> {
             List<Finding> found = findings.stream().filter(finding -> keepsOpen(finding, rule)).toList();
             // a fault that remains is shown with its present numbers
             Optional<Finding> fault = found.stream().filter(finding -> finding.rule().equals(rule) && isFault(finding)).findFirst()
                     .or(() -> Optional.ofNullable(planted.get(rule)));
-            goals.add(without(rule + " is fixed", found, design, changed).of(rule, fault.map(Judge::message)));
+            goals.add(without(rule + " is fixed", found, checked, changed).of(rule, fault.map(Judge::message)));
         });
         lesson.goals().found().forEach(rule -> goals.add(
                 Goal.of(rule + " is reported", findings.stream().anyMatch(finding -> finding.rule().equals(rule)),
-                        "the rule reports nothing").of(rule,
-                                Optional.empty())));
+                        "the rule reports nothing").of(rule, Optional.empty())
+                        .risking(Consequence.ofTask("the task requires a finding of %s, and the design has none".formatted(rule)))));
         lesson.goals().have().forEach((kind, wanted) -> goals.add(goal(kind, wanted, kind.in(design.topology()))));
         lesson.goals().least().forEach((time, seconds) -> goals.add(goal(time, seconds, time.millis(facts))));
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
@@ -166,29 +185,43 @@ public final class Judge {
                 goals.replaceAll(
                         goal -> open.contains(goal.text()) ? goal.missed("connect every power supply to a PDU or power feed first") : goal);
             }
-            goals.add(Goal.of(PLUGGED, unplugged.isEmpty(),
-                    "no power source is specified for " + Names.first(unplugged, MOST_NAMES)));
+            String names = Names.first(unplugged, MOST_NAMES);
+            goals.add(Goal.of(PLUGGED, unplugged.isEmpty(), "no power source is specified for " + names).risking(
+                    new Consequence(Consequence.Rank.NEW_FINDING,
+                            "any power failure may affect %s, because a power supply has no source".formatted(names))));
         }
         List<String> locked = locked(changed);
-        goals.add(Goal.of(UNTOUCHED, locked.isEmpty(), Names.first(locked, MOST_NAMES) + " changed"));
-        lesson.goals().changes().ifPresent(most -> goals.add(Goal.of("at most " + Count.of(most, "change"), changed.size() <= most,
-                "%s: %s".formatted(Count.of(changed.size(), "change"),
-                        Names.first(changed.stream().map(Thing::toString).toList(), MOST_NAMES)))));
+        String touched = Names.first(locked, MOST_NAMES);
+        goals.add(Goal.of(UNTOUCHED, locked.isEmpty(), touched + " changed")
+                .risking(Consequence.ofTask("the design changes %s, which the lesson locks".formatted(touched))));
+        lesson.goals().changes().ifPresent(most -> goals.add(fewChanges(changed, most)));
         return goals;
     }
 
+    private static Goal fewChanges(List<Thing> changed, int most) {
+        String count = Count.of(changed.size(), "change");
+        String names = Names.first(changed.stream().map(Thing::toString).toList(), MOST_NAMES);
+        return Goal.of("at most " + Count.of(most, "change"), changed.size() <= most, count + ": " + names)
+                .risking(Consequence.ofTask("the design has %s, and the task allows %d".formatted(count, most)));
+    }
+
     /// Returns a goal that is met if there are no such findings.
-    private Goal without(String text, List<Finding> findings, Design design, List<Thing> changed) {
+    private Goal without(String text, List<Finding> findings, Checked checked, List<Thing> changed) {
         Set<String> told = new LinkedHashSet<>();
         List<Goal.Cause> causes = new ArrayList<>();
+        List<Consequence> consequences = new ArrayList<>();
         for (Finding finding : findings) {
             // a learner who has touched a mistake has found it, and is told why it is still one
             boolean isHidden = lesson.areMistakesSought() && planted.containsKey(finding.rule())
-                    && !(lesson.goals().gone().contains(finding.rule()) && isTouched(finding, design, changed));
+                    && !(lesson.goals().gone().contains(finding.rule()) && isTouched(finding, checked.design(), changed));
             causes.add(new Goal.Cause(finding.id(), isFault(finding), isHidden));
             told.add(isHidden ? UNFOUND : finding.rule() + " " + message(finding));
+            consequences.add(isHidden ? Consequence.ofHiddenFinding(harm(finding.rule()))
+                    : Consequence.ofFinding(finding, checker.rules().page(finding.rule()), !planted.containsKey(finding.rule()), checked
+                            .facts()));
         }
-        return Goal.of(text, findings.isEmpty(), Names.first(List.copyOf(told), MOST_NAMES)).causedBy(causes);
+        Goal goal = Goal.of(text, findings.isEmpty(), Names.first(List.copyOf(told), MOST_NAMES)).causedBy(causes);
+        return consequences.stream().min(Comparator.comparing(Consequence::rank)).map(goal::risking).orElse(goal);
     }
 
     private boolean isFault(Finding finding) {
@@ -214,39 +247,46 @@ public final class Judge {
     private static Goal goal(Goals.Kind kind, Wanted wanted, List<String> present) {
         if (wanted.count().isPresent()) {
             int count = wanted.count().get();
-            return Goal.of(Count.of(count, kind.label()), present.size() == count, "the design has " + present.size());
+            String required = Count.of(count, kind.label());
+            return Goal.of(required, present.size() == count, "the design has " + present.size())
+                    .risking(Consequence.ofTask("the task requires %s, and the design has %d".formatted(required, present.size())));
         }
         List<String> missing = wanted.names().stream().filter(name -> !present.contains(name)).toList();
-        return Goal.of("%s: %s".formatted(kind.label(), String.join(", ", wanted.names())), missing.isEmpty(),
-                "the design has no %s named %s".formatted(kind.label(), Names.first(missing, MOST_NAMES)));
+        String actual = "the design has no %s named %s".formatted(kind.label(), Names.first(missing, MOST_NAMES));
+        return Goal.of("%s: %s".formatted(kind.label(), String.join(", ", wanted.names())), missing.isEmpty(), actual)
+                .risking(Consequence.ofTask(actual));
     }
 
     private static Goal goal(Time time, int seconds, long millis) {
-        return Goal.of("%s is at least %d s".formatted(time.subject(), seconds), millis >= seconds * 1000L,
-                millis < 0 ? "another node has the head start; a delay protects the target of the fence device"
-                        : "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms"));
+        String actual = millis < 0 ? "another node has the head start; a delay protects the target of the fence device"
+                : "it is " + (millis % 1000 == 0 ? millis / 1000 + " s" : millis + " ms");
+        String risk = "%s. %s must be at least %d s".formatted(time.risk(), Sentence.capitalised(time.subject()), seconds);
+        return Goal.of("%s is at least %d s".formatted(time.subject(), seconds), millis >= seconds * 1000L, actual)
+                .risking(new Consequence(Consequence.Rank.TIME, risk));
     }
 
     /// A design on which a scenario cannot be played misses all that it expects, so that a class has the same goals.
-    private static List<Goal> played(Scenario scenario, WhatIf whatIf, List<Goal> known) {
+    private List<Goal> played(Scenario scenario, WhatIf whatIf, List<Goal> known) {
         if (scenario.expected().equals(Scenario.Expectation.NONE)) {
             return List.of();
         }
         try {
+            PlayedScenario played = new PlayedScenario(whatIf, scenario);
             List<Goal> goals = new ArrayList<>();
-            for (ScenarioRun.Check check : ScenarioRun.of(whatIf, scenario).checks()) {
-                goals.add(new Goal(scenario.name() + ": " + check.expected(), check.actual(), Optional.empty(), Optional.of(scenario),
-                        Optional.empty()));
-            }
+            played.checks().forEach(check -> goals.add(Goal.of(scenario, check)));
             if (scenario.expected().within().isPresent() && !goals.stream().allMatch(Goal::isMet)) {
                 // the time is the last check, and a cluster that recovers nothing is done soon
                 goals.add(goals.removeLast().missed("the scenario's other goals must be met first"));
             }
+            played.consequence(!lesson.areMistakesSought()).ifPresent(consequence -> goals.replaceAll(goal -> goal.risking(consequence)));
             return goals;
         } catch (UnclearEventException unclear) {
+            String why = String.valueOf(unclear.getMessage());
+            Consequence untested = new Consequence(Consequence.Rank.FAILURE,
+                    "the scenario “%s” cannot be simulated. %s".formatted(scenario.name(), Sentence.withoutStop(why)));
             List<String> expected = known.stream().filter(goal -> goal.scenario().equals(Optional.of(scenario))).map(Goal::text).toList();
             return (expected.isEmpty() ? List.of(scenario.name() + ": the scenario can be simulated") : expected).stream()
-                    .map(text -> Goal.of(text, false, String.valueOf(unclear.getMessage()))).toList();
+                    .map(text -> Goal.of(text, false, why).risking(untested)).toList();
         }
     }
 }

@@ -1,6 +1,8 @@
 package org.quorate.lesson;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// What a design is worth in a lesson.
 ///
@@ -17,6 +19,12 @@ public record Score(List<Goal> goals, int points, int of, int changes) {
     /// Whether every goal is met, whatever the points.
     public boolean isSolved() {
         return goals.stream().allMatch(Goal::isMet);
+    }
+
+    /// Says what would go wrong, without a full stop: "without fencing, web can run twice". Empty if the design solves the lesson.
+    public Optional<String> consequence() {
+        return goals.stream().flatMap(goal -> goal.consequence().stream()).min(Comparator.comparing(Consequence::rank))
+                .map(Consequence::text);
     }
 
     /// The goals that are open.

@@ -15,16 +15,18 @@ import org.quorate.simulate.Placement;
 /// A time of a design that can be too short, although every prediction is the better for it.
 public enum Time {
     /// after which corosync gives up on the token
-    TOKEN_TIMEOUT("token timeout", "the token timeout"),
+    TOKEN_TIMEOUT("token timeout", "the token timeout", "a busy network can get a healthy node fenced"),
     /// how much later the cluster node with the most services is fenced than another
-    HEAD_START("head start", "the head start of the node that runs the most services");
+    HEAD_START("head start", "the head start of the node that runs the most services", "the wrong node can win a fence race");
 
     private final String word;
     private final String subject;
+    private final String risk;
 
-    Time(String word, String subject) {
+    Time(String word, String subject, String risk) {
         this.word = word;
         this.subject = subject;
+        this.risk = risk;
     }
 
     /// As lessons call it.
@@ -35,6 +37,11 @@ public enum Time {
     /// As goals call it.
     String subject() {
         return subject;
+    }
+
+    /// Returns what would go wrong if the time is too short.
+    String risk() {
+        return risk;
     }
 
     long millis(Facts facts) {

@@ -50,7 +50,8 @@ class LearnCommandTest {
     void scoresOne() throws IOException {
         Answer open = Answer.to("learn", "01", answer("mine.yaml", "start.yaml"));
         assertThat(open.code()).isEqualTo(1);
-        assertThat(open.out()).contains("NOT MET  node1 crashes: web runs (it is stopped)", "Not solved, 0 of 10 points, 0 changes")
+        assertThat(open.out()).contains("NOT MET  node1 crashes: web runs (it is stopped)", "Not solved, 0 of 10 points, 0 changes",
+                "Reason: if host node1 fails, web stays stopped.")
                 .doesNotContain("A cluster keeps services running");
         Answer solved = Answer.to("learn", "01", answer("good.yaml", "solution.yaml"));
         assertThat(solved.code()).isZero();

@@ -66,6 +66,7 @@ record LearnText(PrintStream out) implements LearnReport {
     private void goals(Lesson lesson, Design start, Score score) {
         line("%s, %d of %d points, %s".formatted(score.isSolved() ? "Solved" : "Not solved", score.points(), score.of(),
                 Count.of(score.changes(), "change")));
+        score.consequence().ifPresent(consequence -> paragraph("Reason: ", consequence + "."));
         out.println();
         Checklist.of(lesson, score).forEach(item -> line(
                 (item.isMet() ? "met      " : "NOT MET  ") + item.text()
