@@ -53,6 +53,7 @@ final class WindowModes {
                 requests.reports()::since));
         lesson = new LessonMode(work.session(), work.selection(), work.store(), work.tasks(), work.actions(),
                 new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
+                        compare::leave,
                         this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
                 program.attempts());
         presentation = new Presentation(work.session(), work.selection(), work.tasks(), work.actions(),

@@ -126,7 +126,7 @@ public final class Drawing {
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene, directory);
         notes = new NoteLook(scene);
-        compact = new CompactLook(scene, directory, names, crowns, prospect.hasShields());
+        compact = new CompactLook(scene, directory, names, crowns);
         moved = new MovedLook(scene, directory, names, prospect.now());
         links = new Links(scene, directory, measure, states);
         linkLook = new LinkLook(measure);

@@ -32,17 +32,16 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 /// Draws the Hardware view at the picture's scale. A selection limits it to a [PictureSelection].
 ///
 /// @param step the what-if step; empty: normal operation
-/// @param hasShields whether nodes show how they are fenced, which would answer the questions of a lesson
 /// @param labelsPorts whether ports have their labels without the Network overlay, too
-public record HardwarePicture(Optional<Snapshot> step, boolean hasShields, boolean labelsPorts) implements ViewPicture {
+public record HardwarePicture(Optional<Snapshot> step, boolean labelsPorts) implements ViewPicture {
 
-    public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty(), true);
-    public static final HardwarePicture LABELLED = new HardwarePicture(Optional.empty(), true, true);
+    public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty());
+    public static final HardwarePicture LABELLED = new HardwarePicture(Optional.empty(), true);
     /// How far the marks of a box may reach beyond it, in world units.
     private static final double MARKS = 16;
 
-    public HardwarePicture(Optional<Snapshot> step, boolean hasShields) {
-        this(step, hasShields, false);
+    public HardwarePicture(Optional<Snapshot> step) {
+        this(step, false);
     }
 
     @Override
@@ -66,8 +65,8 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields, boole
         Scene normal = options.look().overlay() == Overlay.NETWORK ? plain.withPortsFirst() : labelsPorts ? plain.withPortLabels() : plain;
         Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks()).showing(links(options));
         Standings standings = step.map(now -> StandingsReading.at(scene.arrangement(), now)).orElse(Standings.NONE);
-        Drawing drawing = step.isEmpty() && hasShields ? new Drawing(scene, new BundledFonts())
-                : new Drawing(scene, new BundledFonts(), new Prospect(standings, Optional.empty(), true, hasShields));
+        Drawing drawing = step.isEmpty() ? new Drawing(scene, new BundledFonts())
+                : new Drawing(scene, new BundledFonts(), new Prospect(standings, Optional.empty()));
         return drawing.lighting(drawing.lit(options.look().overlay()));
     }
 

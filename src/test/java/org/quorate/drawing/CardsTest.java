@@ -12,7 +12,6 @@ import org.quorate.FixedDesigns;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
-import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Icon;
@@ -91,12 +90,6 @@ class CardsTest {
         List<Shape> card = card(drawing(Designs.cluster().hosts(2).fenceAt("any", "fence_apc_snmp").design()), Host.class, "host1");
         assertThat(icons(card)).contains(Icon.FENCING_UNKNOWN).doesNotContain(Icon.FENCING_WORKS);
         assertThat(texts(card)).contains("unknown");
-    }
-
-    @Test
-    void aLessonShowsNoShield() {
-        Drawing lesson = new Drawing(scene, FONTS, Prospect.NONE.withoutShields());
-        assertThat(icons(card(lesson, Host.class, "node1"))).containsExactly(Icon.HOST);
     }
 
     @Test

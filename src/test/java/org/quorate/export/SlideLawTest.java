@@ -72,7 +72,7 @@ class SlideLawTest {
     }
 
     private static List<ViewPicture> views(Optional<Snapshot> step) {
-        return List.of(new HardwarePicture(step, true), new ClusterPicture(ClusterChoices.INITIAL, List.of(), step),
+        return List.of(new HardwarePicture(step), new ClusterPicture(ClusterChoices.INITIAL, List.of(), step),
                 new ServicesPicture(ServiceOptions.WHOLE, List.of(), step));
     }
 
@@ -156,7 +156,7 @@ class SlideLawTest {
         Design design = DesignFile.read(Path.of("samples/scale-out-16-64-64.yaml")).design();
         Snapshot step = CabledDesigns.after(design, "host:node05");
 
-        List<String> texts = texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step), true)));
+        List<String> texts = texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step))));
 
         assertThat(texts).contains("node05", "guest05", "guest21", "guest37", "guest53", "Showing 5 of 16 hosts.").doesNotContain("node16");
         assertThat(texts).as("an excerpt has no right to count").noneMatch(text -> text.matches("\\d+ hosts?.*"));
@@ -170,7 +170,7 @@ class SlideLawTest {
         assertThat(texts(design, step.facts(), slideOf(HardwarePicture.NORMAL)))
                 .containsAll(IntStream.rangeClosed(1, 50).mapToObj(rack -> "rack" + rack).toList());
         assertThat(texts(design, step.facts(), slideOf(ClusterPicture.NORMAL))).contains("head1", "head5");
-        assertThat(texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step), true)))).contains("r37n11", "sw37", "core");
+        assertThat(texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step))))).contains("r37n11", "sw37", "core");
     }
 
     @Test
@@ -199,7 +199,7 @@ class SlideLawTest {
     @Test
     void aSlideHasNoChevrons() throws Exception {
         Design design = DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design();
-        ExportOptions options = slideOf(new HardwarePicture(Optional.empty(), true));
+        ExportOptions options = slideOf(new HardwarePicture(Optional.empty()));
         DisplayList list = options.look().view().draw(design, Facts.of(design.topology()), options).list();
 
         assertThat(list.groups()).flatMap(group -> group.shapes())

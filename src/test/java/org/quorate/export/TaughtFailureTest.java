@@ -40,7 +40,7 @@ class TaughtFailureTest {
 
     private List<Group> picture(Kind kind) {
         Snapshot now = Snapshot.of(facts, List.of(outcome), step(kind).typical());
-        return new HardwarePicture(Optional.of(now), true).fit(design, facts, ExportOptions.DEFAULT, PROJECTOR).groups();
+        return new HardwarePicture(Optional.of(now)).fit(design, facts, ExportOptions.DEFAULT, PROJECTOR).groups();
     }
 
     private static List<String> texts(List<Group> groups) {

@@ -37,14 +37,12 @@ public final class CompactLook implements Look {
     private final Directory directory;
     private final BoxNames names;
     private final Crowns crowns;
-    private final boolean hasShields;
 
-    public CompactLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, boolean hasShields) {
+    public CompactLook(Scene scene, Directory directory, BoxNames names, Crowns crowns) {
         this.scene = scene;
         this.directory = directory;
         this.names = names;
         this.crowns = crowns;
-        this.hasShields = hasShields;
     }
 
     @Override
@@ -132,7 +130,7 @@ public final class CompactLook implements Look {
     }
 
     private void shield(Placed machine, ZoomedArrangement seen, Pen pen) {
-        Optional<Node> node = directory.fencedNode(machine.box()).filter(_ -> hasShields && seen.detail().hasShield(machine.kind()));
+        Optional<Node> node = directory.fencedNode(machine.box()).filter(_ -> seen.detail().hasShield(machine.kind()));
         node.flatMap(present -> NodeShield.of(machine, present, scene.facts(), directory::fencing)).ifPresent(shield -> {
             Rect area = NodeShield.smallArea(machine, seen).moved(-machine.bounds().x(), -machine.bounds().y()).scaled(pen.view().zoom());
             shield.sign(area.x(), area.y(), area.width(), pen);

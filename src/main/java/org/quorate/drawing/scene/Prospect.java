@@ -10,19 +10,13 @@ import org.quorate.layout.BoxId;
 ///
 /// @param then empty: nothing is asked
 /// @param reservesRow whether hosts keep a row free for their tags, as they do in a what-if
-/// @param hasShields whether nodes show how they are fenced
-public record Prospect(Standings now, Optional<Standings> then, boolean reservesRow, boolean hasShields) {
+public record Prospect(Standings now, Optional<Standings> then, boolean reservesRow) {
 
     /// nothing has happened, and nothing is asked
     public static final Prospect NONE = new Prospect(Standings.NONE, Optional.empty());
 
     public Prospect(Standings now, Optional<Standings> then) {
-        this(now, then, true, true);
-    }
-
-    /// The same for a lesson, in which a shield would give the answer away.
-    public Prospect withoutShields() {
-        return new Prospect(now, then, reservesRow, false);
+        this(now, then, true);
     }
 
     /// Whether a drawing is as it is without a what-if.
@@ -43,6 +37,6 @@ public record Prospect(Standings now, Optional<Standings> then, boolean reserves
     /// Marks what is wrong in the state as found.
     public static Prospect atStart(Scene scene) {
         Standings found = FoundStandings.of(scene.facts(), scene.arrangement());
-        return found.states().isEmpty() ? NONE : new Prospect(found, Optional.empty(), false, true);
+        return found.states().isEmpty() ? NONE : new Prospect(found, Optional.empty(), false);
     }
 }

@@ -1,28 +1,37 @@
 package org.quorate.app.mode.lesson;
 
-import java.util.ArrayList;
-import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.lesson.Question;
 
-/// The answers to choose from, a row each, with the key that chooses it.
-final class Choices extends VBox {
+/// The answers to choose from, each with the key that chooses it. Many short answers have two columns.
+final class Choices extends FlowPane {
 
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
+    private static final int MOST_IN_ONE_COLUMN = 5;
+    private static final double GAP = 4;
+    /// of a button, at its left and right together
+    private static final double PADDING = 18;
 
-    private Choices(List<Button> rows) {
+    private final int columns;
+
+    Choices(Course course, Question question) {
+        super(GAP, GAP);
+        columns = question.isNamed() && question.choices().size() > MOST_IN_ONE_COLUMN ? 2 : 1;
         getStyleClass().add("lesson-choices");
-        getChildren().addAll(rows);
+        setMinWidth(0);
+        for (String choice : question.choices()) {
+            getChildren().add(row(course, question, choice, getChildren().size() + 1));
+        }
     }
 
     /// Whether a button is one of the rows.
@@ -30,15 +39,7 @@ final class Choices extends VBox {
         return button.getStyleClass().contains("lesson-choice");
     }
 
-    static Choices of(Course course, Question question) {
-        List<Button> rows = new ArrayList<>();
-        for (String choice : question.choices()) {
-            rows.add(row(course, question, choice, rows.size() + 1));
-        }
-        return new Choices(rows);
-    }
-
-    private static Button row(Course course, Question question, String choice, int number) {
+    private Button row(Course course, Question question, String choice, int number) {
         int place = course.answer().indexOf(choice);
         boolean chosen = place >= 0;
         Label sign = question.form() == Question.Form.ORDER ? Labels.of(chosen ? Integer.toString(place + 1) : "", "lesson-place")
@@ -47,19 +48,24 @@ final class Choices extends VBox {
         HBox.setHgrow(words, Priority.ALWAYS);
         words.setMaxWidth(Double.MAX_VALUE);
         String key = question.keys().get(number - 1);
-        HBox line = new HBox(sign, words, Labels.of(key.isEmpty() ? "" : "key " + key, "muted"));
+        HBox line = new HBox(sign, words, Labels.of(key.isEmpty() ? "" : "key " + key, "muted", "lesson-key"));
         line.getStyleClass().add("lesson-choice-line");
         Button button = Buttons.of("", () -> course.choose(choice));
         button.setGraphic(line);
         button.setId("lesson-choice-" + number);
         button.setAlignment(Pos.CENTER_LEFT);
-        button.setMaxWidth(Double.MAX_VALUE);
         button.getStyleClass().add("lesson-choice");
         button.pseudoClassStateChanged(CHOSEN, chosen);
         button.setAccessibleRole(question.form() == Question.Form.ONE ? AccessibleRole.RADIO_BUTTON : AccessibleRole.CHECK_BOX);
         button.setAccessibleText(choice + (chosen ? ", selected" : ""));
-        line.prefWidthProperty().bind(button.widthProperty().subtract(26));
+        line.minWidthProperty().bind(widthProperty().map(width -> room(width.doubleValue(), columns)));
+        line.maxWidthProperty().bind(widthProperty().map(width -> room(width.doubleValue(), 1)));
         return button;
+    }
+
+    /// Returns the width that the content of a button has in one of so many columns.
+    private static double room(double width, int columns) {
+        return Math.max(0, Math.floor((width + GAP) / columns - GAP - PADDING));
     }
 
     private static String icon(Question.Form form, boolean chosen) {

@@ -13,6 +13,7 @@ import org.quorate.lesson.Attempt;
 import org.quorate.lesson.Judge;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.Question;
+import org.quorate.lesson.Replay;
 import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
@@ -33,6 +34,9 @@ final class Course {
     private @Nullable Judge judge;
     private Optional<Score> score = Optional.empty();
     private List<String> locked = List.of();
+    private Optional<Replay> replay = Optional.empty();
+    private boolean wasSolved;
+    private boolean replaying;
 
     /// @param attempt how far they have come before
     Course(Material material, Attempt attempt, Tasks tasks) {
@@ -80,6 +84,12 @@ final class Course {
     /// The question that the present step asks.
     Optional<Posed> posed() {
         return step() instanceof Step.Ask ? Optional.of(material.posed().get(asked())) : Optional.empty();
+    }
+
+    /// The latest reading before the present step.
+    Optional<Step.Read> reading() {
+        return lesson().steps().subList(0, attempt.step()).reversed().stream().filter(Step.Read.class::isInstance)
+                .map(Step.Read.class::cast).findFirst();
     }
 
     /// Whether the present question waits for its answer.
@@ -203,27 +213,53 @@ final class Course {
         return locked;
     }
 
+    /// The failure that shows the repair; empty unless the design solves the lesson.
+    Optional<Replay> replay() {
+        return replay;
+    }
+
+    /// Whether the window shows that failure. It begins by itself when the lesson is solved for the first time.
+    boolean isReplaying() {
+        return replaying;
+    }
+
+    void showReplay(boolean wanted) {
+        replaying = wanted && replay.isPresent();
+        tell();
+    }
+
     /// Says which goals a design meets.
     void check(Design design) {
-        judging.run(() -> new Verdict(Optional.of(judge().score(design)), judge().locked(design), judge().worth()), this::show);
+        judging.run(() -> {
+            Score checked = judge().score(design);
+            Optional<Replay> repaired = checked.isSolved() ? judge().replay(design) : Optional.empty();
+            return new Verdict(Optional.of(checked), repaired, judge().locked(design), judge().worth());
+        }, this::show);
     }
 
     /// At the beginning and after an edit: goals that are shown follow, and what is locked is told at once.
     void follow(Design design) {
+        if (replaying) {
+            showReplay(false);
+        }
         if (score.isPresent()) {
             check(design);
         } else {
-            judging.run(() -> new Verdict(Optional.empty(), judge().locked(design), judge().worth()), this::show);
+            judging.run(() -> new Verdict(Optional.empty(), Optional.empty(), judge().locked(design), judge().worth()), this::show);
         }
     }
 
-    private record Verdict(Optional<Score> score, List<String> locked, int worth) {}
+    private record Verdict(Optional<Score> score, Optional<Replay> replay, List<String> locked, int worth) {}
 
     private void show(Verdict verdict) {
-        boolean changed = !verdict.score().equals(score) || !verdict.locked().equals(locked) || worth.isEmpty();
+        boolean changed = !verdict.score().equals(score) || !verdict.replay().equals(replay) || !verdict.locked().equals(locked)
+                || worth.isEmpty();
         worth = Optional.of(verdict.worth());
         score = verdict.score();
+        replay = verdict.replay();
         locked = verdict.locked();
+        replaying = replay.isPresent() && (replaying || !wasSolved);
+        wasSolved |= isSolved();
         if (changed) {
             tell();
         }

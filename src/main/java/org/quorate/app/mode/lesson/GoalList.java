@@ -1,5 +1,6 @@
 package org.quorate.app.mode.lesson;
 
+import java.util.Comparator;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
@@ -13,14 +14,14 @@ import org.quorate.lesson.Lesson;
 import org.quorate.lesson.Score;
 import org.quorate.model.Scenario;
 
-/// The goals of a lesson with a circle each. One that is missed plays its scenario at a click.
+/// The goals of a lesson with a circle each, the missed ones first. One that is missed plays its scenario at a click.
 final class GoalList extends VBox {
 
     GoalList(Lesson lesson, Score score, Consumer<Scenario> play) {
         getStyleClass().add("lesson-goals");
         getChildren().add(Labels.of("Goals", "muted"));
-        for (Checklist.Item item : Checklist.of(lesson, score)) {
-            HBox row = row(item.isMet(), item.text(), item.instead().isEmpty() ? "" : "Not met: " + item.instead());
+        for (Checklist.Item item : Checklist.of(lesson, score).stream().sorted(Comparator.comparing(Checklist.Item::isMet)).toList()) {
+            HBox row = row(item.isMet(), item.heading(), item.detail());
             item.scenario().filter(_ -> !item.isMet()).ifPresent(scenario -> {
                 Button button = Buttons.icon("lesson-play", "mdi2p-play", "Simulate: " + scenario.name(), () -> play.accept(scenario));
                 button.getStyleClass().add("small");

@@ -38,7 +38,7 @@ final class LessonKeys {
     }
 
     private void pressed(KeyEvent event) {
-        if (!(course.step() instanceof Step.Solve) && FreeKeys.has(event)
+        if ((!(course.step() instanceof Step.Solve) || course.isReplaying()) && FreeKeys.has(event)
                 && use(event.getCode(), event.getTarget() instanceof Node node ? node : panel)) {
             event.consume();
         }

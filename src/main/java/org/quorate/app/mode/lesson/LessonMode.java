@@ -1,5 +1,6 @@
 package org.quorate.app.mode.lesson;
 
+import atlantafx.base.controls.Spacer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.quorate.app.action.Actions;
@@ -27,6 +29,7 @@ import org.quorate.app.panel.status.StatusItems;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.CanvasView;
+import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.finding.UnusableFileException;
@@ -38,6 +41,7 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Scenario;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -61,10 +65,12 @@ public final class LessonMode implements Mode {
     ///
     /// @param welcome shows the page at the start
     /// @param compare shows what differs between the design and another one
+    /// @param endComparison leaves the comparison, if there is one
     /// @param see     says how much of the findings is shown
     /// @param lock    lets the inspector say of some elements why they are to stay as they are
     public record Window(WindowFrame frame, CanvasView canvas, WhatIfMode whatIf, Dialogs dialogs, Runnable welcome,
-            Consumer<LessonFolder> compare, Consumer<FindingsVisibility.Findings> see, BiConsumer<Set<ElementId>, String> lock,
+            Consumer<LessonFolder> compare, Runnable endComparison, Consumer<FindingsVisibility.Findings> see, BiConsumer<Set<ElementId>,
+                    String> lock,
             BooleanSupplier mayDropCut) {}
 
     /// A lesson that is open.
@@ -77,6 +83,7 @@ public final class LessonMode implements Mode {
         private int arranged = -1;
         private boolean uncovered;
         private boolean solved;
+        private boolean replaying;
 
         Opening(Course course, QuestionPlayback enactment, Path file) {
             this.course = course;
@@ -190,7 +197,7 @@ public final class LessonMode implements Mode {
         Opening open = new Opening(course, enactment, store.path().orElseThrow());
         lesson = Optional.of(open);
         LessonPanel panel = new LessonPanel(course, place(ready.material().folder()),
-                new LessonPanel.Requests(this::check, this::openNext, () -> window.compare().accept(ready.material().folder()), this::leave,
+                new LessonPanel.Requests(this::check, this::openNext, () -> compareWithSolution(course), this::leave,
                         this::restart, window.whatIf()::play, () -> actions.run(Command.UNDO), this::inspect));
         new LessonKeys(course, panel, enactment);
         window.frame().setLeft(panel);
@@ -206,8 +213,14 @@ public final class LessonMode implements Mode {
         listeners.forEach(Runnable::run);
     }
 
+    private void compareWithSolution(Course course) {
+        course.showReplay(false);
+        window.compare().accept(course.material().folder());
+    }
+
     private void inspect(ElementId element) {
         if (session.design().topology().elements().contains(element)) {
+            lesson.ifPresent(open -> open.course.showReplay(false));
             window.whatIf().leave();
             selection.set(element);
             actions.run(Command.PANEL_INSPECTOR);
@@ -245,7 +258,7 @@ public final class LessonMode implements Mode {
             open.uncovered = true;
             selection.clear();
             open.enactment.uncover(course.posed().get().ask().answer(), course.covered());
-            window.frame().lend(said(course.posed().get().ask().play(), "Use the left and right arrow keys to step through the timeline."),
+            window.frame().lend(said(course.posed().get().ask().play(), "The arrow keys step through the timeline."),
                     open.enactment.timeline(), List.of());
         }
         if (course.isAsking()) {
@@ -255,6 +268,10 @@ public final class LessonMode implements Mode {
         if (course.isSolved() && !open.solved) {
             open.solved = true;
             show(open);
+        }
+        if (course.isReplaying() != open.replaying) {
+            open.replaying = course.isReplaying();
+            arrange(open);
         }
         keep(open);
     }
@@ -281,6 +298,7 @@ public final class LessonMode implements Mode {
     }
 
     private void arrange(Opening open) {
+        window.frame().setRight(null);
         switch (open.course.step()) {
             case Step.Read _ -> {
                 open.enactment.rest();
@@ -292,19 +310,40 @@ public final class LessonMode implements Mode {
                         open.course.covered().orElse(TimelineStep.Kind.EVENT));
                 window.frame().lend(said(ask.play(), "The cluster's reaction is hidden until you answer."),
                         open.enactment.timeline(), List.of());
+                window.frame().setRight(new CluePane(open.course.posed().orElseThrow().clues(), open.course.reading()));
             }
+            case Step.Solve _ when open.replaying -> replay(open);
             case Step.Solve _ -> {
                 open.enactment.leave();
                 window.frame().takeBack();
             }
         }
         window.canvas().fitNext();
-        actions.allow(this, command -> open.solved || Permission.of(open.course).test(command));
+        actions.allow(this, command -> open.replaying ? Permission.isAllowedInReplay(command)
+                : open.solved || Permission.of(open.course).test(command));
         show(open);
     }
 
+    /// Plays the lesson's failure on the repaired design.
+    private void replay(Opening open) {
+        Scenario failure = open.course.replay().orElseThrow().scenario();
+        window.whatIf().leave();
+        window.endComparison().run();
+        actions.run(Command.VIEW_HARDWARE);
+        selection.clear();
+        open.enactment.replay(failure);
+        Button edit = Buttons.of("Edit design", "mdi2p-pencil-outline", () -> open.course.showReplay(false));
+        edit.setId("lesson-edit");
+        edit.setMinWidth(Region.USE_PREF_SIZE);
+        HBox notice = said(failure.name(), "Simulated again, in your repaired design.");
+        notice.getChildren().addAll(new Spacer(), edit);
+        window.frame().lend(notice, open.enactment.timeline(), List.of());
+        // the field that had the keyboard is gone with the inspector
+        window.frame().getLeft().requestFocus();
+    }
+
     private static HBox said(String what, String more) {
-        HBox said = new HBox(Icons.of("mdi2f-flash-outline"), Labels.of(what, "strong"), Labels.of(more, "muted"));
+        HBox said = new HBox(Icons.of("mdi2f-flash-outline"), Labels.wrapped(what, "strong"), Labels.wrapped(more, "muted"));
         said.setId("lesson-said");
         said.getStyleClass().add("notice-bar");
         return said;
@@ -393,6 +432,7 @@ public final class LessonMode implements Mode {
             window.whatIf().advise(true);
             open.enactment.leave();
             window.frame().setLeft(null);
+            window.frame().setRight(null);
             window.frame().takeBack();
             window.frame().conceal(Set.of());
             window.see().accept(FindingsVisibility.Findings.ALL);

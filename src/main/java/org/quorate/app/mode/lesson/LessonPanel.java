@@ -1,13 +1,14 @@
 package org.quorate.app.mode.lesson;
 
 import atlantafx.base.controls.Spacer;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import javafx.application.Platform;
+import javafx.geometry.Bounds;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Group;
 import javafx.scene.Node;
@@ -31,6 +32,8 @@ import org.quorate.lesson.Attempt;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.Lessons;
 import org.quorate.lesson.Question;
+import org.quorate.lesson.Replay;
+import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
@@ -46,6 +49,7 @@ final class LessonPanel extends BorderPane {
     private static final double LEAST = 290;
     private static final double MOST = 424;
     private static final double FRAME = 20;
+    private static final double MARGIN = 4;
     private static final double FOOT_FITS = 380;
 
     private final Course course;
@@ -57,8 +61,12 @@ final class LessonPanel extends BorderPane {
     private final HBox bar = new HBox();
     private final VBox steps = new VBox();
     private final ScrollPane scroll = new ScrollPane(steps);
+    /// the buttons of the present step, which never scroll out of view
+    private final FlowPane buttons = new FlowPane();
     /// steps that are done and read again, by their numbers
     private final Set<Integer> unfolded = new HashSet<>();
+    /// the part of the present step that is kept in view; empty while the learner reads an earlier step
+    private Optional<Node> newest = Optional.empty();
 
     /// What the panel asks for.
     ///
@@ -97,7 +105,10 @@ final class LessonPanel extends BorderPane {
         scroll.setFocusTraversable(false);
         setTop(new VBox(head, bar));
         setCenter(scroll);
-        setBottom(foot());
+        buttons.getStyleClass().addAll("lesson-buttons", "lesson-step-buttons");
+        setBottom(new VBox(buttons, foot()));
+        steps.heightProperty().subscribe(() -> Platform.runLater(this::scrollToPresent));
+        scroll.heightProperty().subscribe(() -> Platform.runLater(this::scrollToPresent));
         sceneProperty().subscribe(scene -> {
             prefWidthProperty().unbind();
             if (scene != null) {
@@ -140,17 +151,15 @@ final class LessonPanel extends BorderPane {
     /// What had the focus has it again, if it is still there.
     private void show() {
         Node owner = getScene() == null ? null : getScene().getFocusOwner();
-        boolean within = WindowFrame.isWithin(owner, steps);
-        boolean hinted = steps.lookupAll(".lesson-hint").size() < course.hints().size();
+        boolean within = WindowFrame.isWithin(owner, steps) || WindowFrame.isWithin(owner, buttons);
+        boolean hinted = !course.isSolved() && steps.lookupAll(".lesson-hint").size() < course.hints().size();
         fill();
-        if (course.isSolved() || hinted || course.objection().isPresent()) {
-            // a new hint, what is wrong, what to remember and the way on stand last
-            scroll.applyCss();
-            scroll.layout();
-            scroll.setVvalue(1);
-        }
+        Node card = steps.getChildren().get(course.attempt().step());
+        Node verdict = card.lookup(".lesson-verdict");
+        newest = Optional.of(hinted ? ((VBox) card).getChildren().getLast() : verdict == null ? card.lookup(".lesson-heading") : verdict);
+        Platform.runLater(this::scrollToPresent);
         if (within && owner != null) {
-            Node again = owner.getId() == null ? null : steps.lookup("#" + owner.getId());
+            Node again = owner.getId() == null ? null : lookup("#" + owner.getId());
             if (again == null || again.isDisabled()) {
                 takeFocus();
             } else {
@@ -159,11 +168,25 @@ final class LessonPanel extends BorderPane {
         }
     }
 
+    /// Shows the whole present step. If that is too tall, shows its beginning, or scrolls on to its newest part.
+    private void scrollToPresent() {
+        double visible = scroll.getViewportBounds().getHeight();
+        double hidden = steps.getHeight() - visible;
+        if (newest.isEmpty() || hidden <= 0) {
+            return;
+        }
+        Bounds card = steps.getChildren().get(course.attempt().step()).getBoundsInParent();
+        double newestBottom = card.getMinY() + newest.get().getBoundsInParent().getMaxY();
+        double top = Math.max(Math.min(card.getMinY(), card.getMaxY() + MARGIN - visible), newestBottom + MARGIN - visible);
+        scroll.setVvalue(Math.clamp(top / hidden, 0, 1));
+    }
+
     private void fill() {
         Lesson lesson = course.lesson();
         points.setText(course.points() + course.most().map(most -> " of " + most).orElse(""));
         bar.getChildren().clear();
         steps.getChildren().clear();
+        buttons.getChildren().clear();
         int present = course.attempt().step();
         where.setText("%s · step %d of %d".formatted(place, present + 1, lesson.steps().size()));
         for (int i = 0; i < lesson.steps().size(); i++) {
@@ -181,24 +204,29 @@ final class LessonPanel extends BorderPane {
 
     private Node done(int number) {
         Step step = course.lesson().steps().get(number);
-        VBox words = switch (step) {
-            case Step.Read read -> new VBox(Labels.of(read(read.text()), "muted"));
-            case Step.Ask ask -> new VBox(Labels.of(read(ask.question()), "strong"), Labels.of(then(ask), "muted"));
-            case Step.Solve solve -> new VBox(Labels.of(read(solve.text()), "strong"));
+        List<String> texts = switch (step) {
+            case Step.Read read -> List.of(read(read.text()));
+            case Step.Ask ask -> List.of(read(ask.question()), then(ask));
+            case Step.Solve solve -> List.of(read(solve.text()));
         };
-        boolean whole = unfolded.contains(number);
-        words.getChildren().forEach(each -> ((Label) each).setWrapText(whole));
+        boolean isUnfolded = unfolded.contains(number);
+        VBox words = new VBox(Labels.of(kind(step), "muted"));
+        if (isUnfolded) {
+            texts.forEach(text -> words.getChildren().add(Labels.wrapped(text)));
+        }
         HBox line = line(Icons.of("mdi2c-check-circle", "ok-icon"), words);
         if (step instanceof Step.Ask ask) {
             Label earned = Labels.of("%d of %d".formatted(course.earned(ask), Attempt.worth(true)), "muted");
             earned.setMinWidth(USE_PREF_SIZE);
             line.getChildren().add(earned);
         }
+        line.getChildren().add(Icons.of(isUnfolded ? "mdi2c-chevron-up" : "mdi2c-chevron-down"));
         Button fold = Buttons.of("", () -> {
             if (!unfolded.remove(number)) {
                 unfolded.add(number);
             }
             show();
+            newest = Optional.empty();
         });
         // a group gives wrapped text its height, which a button does not
         fold.setGraphic(new Group(line));
@@ -207,7 +235,7 @@ final class LessonPanel extends BorderPane {
         fold.setMaxWidth(Double.MAX_VALUE);
         line.setMaxWidth(Double.MAX_VALUE);
         line.prefWidthProperty().bind(steps.widthProperty().subtract(FRAME));
-        fold.setAccessibleText(words.getChildren().stream().map(each -> ((Label) each).getText()).collect(Collectors.joining(" ")));
+        fold.setAccessibleText(String.join(" ", texts));
         return fold;
     }
 
@@ -224,13 +252,17 @@ final class LessonPanel extends BorderPane {
         return line;
     }
 
-    /// Its text would answer the questions before it.
-    private Node later(int number) {
-        String kind = switch (course.lesson().steps().get(number)) {
+    private static String kind(Step step) {
+        return switch (step) {
             case Step.Read _ -> "Reading";
             case Step.Ask _ -> "Question";
             case Step.Solve _ -> "Task";
         };
+    }
+
+    /// Its text would answer the questions before it.
+    private Node later(int number) {
+        String kind = kind(course.lesson().steps().get(number));
         HBox line = line(Labels.of(Integer.toString(number + 1), "lesson-number"), Labels.of(kind, "muted"));
         line.getChildren().addAll(new Spacer(), Icons.of("mdi2l-lock-outline"));
         return line;
@@ -245,6 +277,7 @@ final class LessonPanel extends BorderPane {
         switch (course.step()) {
             case Step.Read read -> read(card, read);
             case Step.Ask ask -> course.posed().ifPresent(posed -> ask(card, ask, posed));
+            case Step.Solve _ when course.isSolved() -> solved(card);
             case Step.Solve solve -> solve(card, solve);
         }
         Label number = Labels.of(Integer.toString(course.attempt().step() + 1), "lesson-number", "present");
@@ -258,12 +291,6 @@ final class LessonPanel extends BorderPane {
         Label words = Labels.wrapped(read(text), styles);
         card.getChildren().add(words);
         card.setAccessibleText((card.getAccessibleText() == null ? "" : card.getAccessibleText() + " ") + words.getText());
-    }
-
-    private static FlowPane buttons(Button... all) {
-        FlowPane row = new FlowPane(all);
-        row.getStyleClass().add("lesson-buttons");
-        return row;
     }
 
     private static Button button(String id, String text, String icon, Runnable run) {
@@ -281,7 +308,7 @@ final class LessonPanel extends BorderPane {
 
     private void read(VBox card, Step.Read read) {
         say(card, read.text(), "lesson-text");
-        card.getChildren().add(buttons(first("lesson-next", "Next", "mdi2a-arrow-right", course::next)));
+        buttons.getChildren().add(first("lesson-next", "Next", "mdi2a-arrow-right", course::next));
     }
 
     private void ask(VBox card, Step.Ask ask, Posed posed) {
@@ -290,36 +317,45 @@ final class LessonPanel extends BorderPane {
             String later = posed.question().isRight(course.answer()) ? "Correct this time. " : "Your answer was incorrect. ";
             say(card, course.isRight() ? "Correct. " + Count.of(Attempt.worth(true), "point")
                     : later + Count.of(Attempt.worth(false), "point"), "strong");
-            say(card, posed.then(), "lesson-text", "lesson-then");
-            card.getChildren().add(buttons(first("lesson-next", "Next", "mdi2a-arrow-right", course::next)));
+            say(card, posed.then(), "lesson-text", "lesson-then", "lesson-verdict");
+            buttons.getChildren().add(first("lesson-next", "Next", "mdi2a-arrow-right", course::next));
             return;
         }
         Question question = posed.question();
-        if (question.isNamed()) {
-            say(card,
-                    question.form() == Question.Form.ONE ? "Click your answer on the canvas, or select it here."
-                            : "Click the nodes on the canvas, or select them here.",
-                    "muted");
-        } else if (question.form() == Question.Form.ORDER) {
-            say(card, "Select the steps in the order in which they happen.", "muted");
+        if (question.form() == Question.Form.ORDER) {
+            say(card, "Select them from first to last.", "muted");
+        } else if (question.isNamed() && !course.hasTried()) {
+            say(card, question.form() == Question.Form.ONE ? "Select here or on the canvas." : "Select all that apply.", "muted");
         }
-        card.getChildren().add(Choices.of(course, question));
+        card.getChildren().add(new Choices(course, question));
         if (course.attempt().predictions().isEmpty()) {
-            say(card, "Your first answer earns %d points if it is correct, and %d if not. If you are unsure, guess."
-                    .formatted(Attempt.worth(true), Attempt.worth(false)), "muted");
+            say(card, "A correct first answer earns %d points, a wrong one %d.".formatted(Attempt.worth(true), Attempt.worth(false)),
+                    "muted");
         }
+        course.objection().ifPresent(objection -> say(card, "Incorrect. " + objection, "lesson-wrong", "lesson-verdict"));
         Button give = first("lesson-answer", "Answer", "mdi2c-check", course::give);
         give.setDisable(!question.isComplete(course.answer()));
-        List<Button> buttons = new ArrayList<>(List.of(give));
-        course.objection().ifPresent(objection -> say(card, "Incorrect. " + objection + " Try again, or show the answer.", "lesson-wrong"));
+        buttons.getChildren().add(give);
         if (course.hasTried()) {
-            buttons.add(button("lesson-reveal", "Show answer", "mdi2e-eye-outline", course::reveal));
+            buttons.getChildren().add(button("lesson-reveal", "Show answer", "mdi2e-eye-outline", course::reveal));
         }
-        card.getChildren().add(buttons(buttons.toArray(Button[]::new)));
+    }
+
+    private void solved(VBox card) {
+        say(card, "Solved. " + course.replay().map(Replay::verdict).orElse(""), "lesson-question");
+        say(card, course.lesson().end(), "lesson-text", "lesson-then");
+        if (course.replay().isPresent() && !course.isReplaying()) {
+            card.getChildren().add(1, button("lesson-replay", "Simulate again", "mdi2p-play", () -> course.showReplay(true)));
+        }
+        course.score().ifPresent(score -> card.getChildren().add(new GoalList(course.lesson(), score, requests.play())));
+        buttons.getChildren().addAll(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()),
+                button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution()));
     }
 
     private void solve(VBox card, Step.Solve solve) {
-        say(card, solve.text(), "lesson-question");
+        say(card, solve.text(), course.score().isEmpty() ? "lesson-question" : "lesson-text");
+        course.score().flatMap(Score::consequence)
+                .ifPresent(consequence -> say(card, "Not solved: %s.".formatted(consequence), "strong", "lesson-wrong", "lesson-verdict"));
         if (course.score().isEmpty()) {
             say(card, "Edit the design on the canvas or in the inspector, then click Check.", "muted");
         }
@@ -336,8 +372,8 @@ final class LessonPanel extends BorderPane {
         }
         if (!course.locked().isEmpty()) {
             say(card, "You must solve this lesson without changing %s. Undo that change."
-                    .formatted(Names.listed(course.locked())), "lesson-wrong");
-            card.getChildren().add(buttons(button("lesson-undo", "Undo", "mdi2u-undo", requests.undo())));
+                    .formatted(Names.listed(course.locked())), "lesson-wrong", "lesson-verdict");
+            card.getChildren().add(button("lesson-undo", "Undo", "mdi2u-undo", requests.undo()));
         }
         course.score().ifPresent(score -> card.getChildren().add(new GoalList(course.lesson(), score, requests.play())));
         course.hints().forEach(hint -> {
@@ -345,19 +381,11 @@ final class LessonPanel extends BorderPane {
             told.getStyleClass().add("lesson-hint");
             card.getChildren().add(told);
         });
-        if (course.isSolved()) {
-            say(card, "Solved. " + read(course.lesson().end()), "lesson-text", "lesson-then");
-            card.getChildren().add(buttons(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()),
-                    button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution())));
-            return;
-        }
-        Button check = first("lesson-check", "Check", "mdi2c-check", requests.check());
-        List<Button> buttons = new ArrayList<>(List.of(check));
+        buttons.getChildren().add(first("lesson-check", "Check", "mdi2c-check", requests.check()));
         if (course.hints().size() < course.lesson().hints().size()) {
-            buttons.add(button("lesson-hint", "Hint (−2 points)", "mdi2l-lightbulb-on-outline", course::hint));
+            buttons.getChildren().add(button("lesson-hint", "Hint (−2 points)", "mdi2l-lightbulb-on-outline", course::hint));
         } else {
-            buttons.add(button("lesson-solution", "Show solution", "mdi2c-compare", requests.solution()));
+            buttons.getChildren().add(button("lesson-solution", "Show solution", "mdi2c-compare", requests.solution()));
         }
-        card.getChildren().add(buttons(buttons.toArray(Button[]::new)));
     }
 }

@@ -18,6 +18,8 @@ record LessonPlayback(Course course, TimelineBar timeline) implements Playback {
             case Step.Read read -> new Caption(plain(read.text()), "");
             case Step.Ask ask -> course.isAsking() ? new Caption(plain(ask.question()), choices())
                     : new Caption(plain(course.posed().orElseThrow().then()), timeline.presentStep());
+            case Step.Solve _ when course.isReplaying() ->
+                    new Caption("Solved. " + course.replay().orElseThrow().verdict(), timeline.presentStep());
             case Step.Solve solve -> course.isSolved() ? new Caption("Solved. " + plain(course.lesson().end()), "")
                     : new Caption(plain(solve.text()), "Press Esc to edit the design.");
         };
@@ -43,7 +45,7 @@ record LessonPlayback(Course course, TimelineBar timeline) implements Playback {
 
     @Override
     public boolean hasSteps() {
-        return !(course.step() instanceof Step.Solve);
+        return !(course.step() instanceof Step.Solve) || course.isReplaying();
     }
 
     @Override
@@ -52,6 +54,8 @@ record LessonPlayback(Course course, TimelineBar timeline) implements Playback {
             if (by > 0) {
                 answer();
             }
+        } else if (by > 0 && timeline.isAtEnd() && course.isReplaying()) {
+            course.showReplay(false);
         } else if (by > 0 && timeline.isAtEnd()) {
             course.next();
         } else {

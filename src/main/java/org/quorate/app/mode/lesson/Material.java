@@ -40,7 +40,7 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
     /// A question with what comes after it.
     ///
     /// @param then what is said once it is answered
-    record Posed(Step.Ask ask, Question question, Objection objection, String then) {}
+    record Posed(Step.Ask ask, Question question, Objection objection, String then, List<Clues.Topic> clues) {}
 
     /// The elements that are to stay as they are.
     Set<ElementId> locked() {
@@ -64,7 +64,8 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
         List<Posed> posed = new ArrayList<>();
         for (Step.Ask ask : lesson.questions()) {
             Prediction prediction = lesson.played(ask, start);
-            posed.add(new Posed(ask, Question.of(ask.answer(), prediction), new Objection(ask.answer(), prediction), ask.then(prediction)));
+            posed.add(new Posed(ask, Question.of(ask.answer(), prediction), new Objection(ask.answer(), prediction), ask.then(prediction),
+                    Clues.of(ask.answer(), prediction)));
         }
         return new Material(folder, lesson, start, posed, isAboutNetworks(lesson, start));
     }

@@ -49,6 +49,11 @@ final class Permission {
                 : Permission::isHarmless;
     }
 
+    /// The learner can submit the repaired design, but not edit it, while its failure is played.
+    static boolean isAllowedInReplay(Command command) {
+        return isHarmless(command) || command == Command.SAVE || command == Command.SAVE_COPY;
+    }
+
     static Set<Command> telling(Lesson.Panel panel) {
         return TELLING.getOrDefault(panel, Set.of());
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.IntSupplier;
 import org.quorate.analysis.Node;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.mode.whatif.play.Playthrough;
@@ -37,8 +36,8 @@ final class QuestionPlayback implements Probe {
     private final Playthrough playthrough;
     private final TimelineBar timeline;
     private final BiConsumer<ElementId, List<String>> clicked;
-    /// the moment that is to be shown as soon as all are known
-    private Optional<IntSupplier> wanted = Optional.empty();
+    /// shows the wanted moment, as soon as all are known
+    private Optional<Runnable> wanted = Optional.empty();
 
     /// @param clicked is told of an element with its names, and those of what it stands in
     QuestionPlayback(DesignSession session, CanvasView canvas, Tasks tasks, BiConsumer<ElementId, List<String>> clicked) {
@@ -70,12 +69,24 @@ final class QuestionPlayback implements Probe {
     /// @param from the kind of step with which the cover begins
     void begin(Scenario scenario, TimelineStep.Kind from) {
         rest();
-        cover(Optional.of(from), "Answer the question to see what happens next");
-        wanted = Optional.of(() -> playthrough.moments().size() - 1);
+        cover(Optional.of(from), "Hidden until you answer");
+        wanted = Optional.of(() -> playthrough.look(playthrough.moments().size() - 1));
+        play(scenario);
+    }
+
+    /// Plays a whole scenario, step by step.
+    void replay(Scenario scenario) {
+        rest();
+        cover(Optional.empty(), "");
+        wanted = Optional.of(timeline::replay);
+        play(scenario);
+    }
+
+    private void play(Scenario scenario) {
         try {
             playthrough.play(playthrough.engine().words().instants(scenario.steps()));
         } catch (UnclearEventException impossible) {
-            throw new IllegalStateException("it was played before the lesson was shown", impossible);
+            throw new IllegalStateException("it was played on this design before", impossible);
         }
     }
 
@@ -85,7 +96,7 @@ final class QuestionPlayback implements Probe {
     void uncover(Fact fact, Optional<TimelineStep.Kind> from) {
         wanted = Optional.empty();
         cover(from, "Hidden until you answer a later question");
-        wanted = Optional.of(() -> moment(fact));
+        wanted = Optional.of(() -> playthrough.look(moment(fact)));
         draw();
     }
 
@@ -108,9 +119,9 @@ final class QuestionPlayback implements Probe {
     /// Takes over the canvas, or shows on it that things stand otherwise.
     void draw() {
         if (wanted.isPresent() && !playthrough.isBusy()) {
-            IntSupplier moment = wanted.get();
+            Runnable show = wanted.get();
             wanted = Optional.empty();
-            playthrough.look(moment.getAsInt());
+            show.run();
         }
         canvas.probe(Optional.of(this));
     }
@@ -120,15 +131,16 @@ final class QuestionPlayback implements Probe {
         canvas.probe(Optional.empty());
     }
 
-    /// A service shows its constraints. The signs of all else would tell who can be fenced.
+    /// A service shows its constraints. The links of all else would tell whether fencing succeeds.
     @Override
     public boolean showsLinks(ElementId element) {
         return session.design().topology().find(element, Primitive.class)
                 .filter(resource -> !resource.isFenceDevice() && resource.machine().isEmpty()).isPresent();
     }
 
+    /// The frame would give away what the failure affects.
     @Override
-    public boolean showsShields() {
+    public boolean allowsFraming() {
         return false;
     }
 
@@ -141,7 +153,7 @@ final class QuestionPlayback implements Probe {
     public Prospect prospect(Picture picture) {
         Standings now = playthrough.snapshot().filter(_ -> picture.design().topology() == session.design().topology())
                 .map(snapshot -> StandingsReading.at(picture.arrangement(), snapshot)).orElse(Standings.NONE);
-        return new Prospect(now, Optional.empty()).withoutShields();
+        return new Prospect(now, Optional.empty());
     }
 
     @Override

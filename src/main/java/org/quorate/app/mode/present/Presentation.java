@@ -121,10 +121,9 @@ public final class Presentation {
         return isRefreshDue || drawing.isBusy();
     }
 
-    /// Whether a step shows only what it affects, if the whole design is too large. A lesson's question, which hides the shields,
-    /// shows everything.
+    /// Whether a step shows only what it affects, if the whole design is too large. A lesson's question shows everything.
     public boolean frames() {
-        return frames && host.canvas().model().probe().map(Probe::showsShields).orElse(true);
+        return frames && host.canvas().model().probe().map(Probe::allowsFraming).orElse(true);
     }
 
     /// Whether the window shows a step that a slide may limit to what it affects.

@@ -477,7 +477,7 @@ public final class CanvasView extends Region implements DesignView {
 
     @Override
     public ViewPicture picture() {
-        return new HardwarePicture(model.probe().flatMap(Probe::step), model.probe().map(Probe::showsShields).orElse(true));
+        return new HardwarePicture(model.probe().flatMap(Probe::step));
     }
 
     @Override

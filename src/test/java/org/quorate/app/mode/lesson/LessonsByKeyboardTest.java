@@ -76,7 +76,7 @@ class LessonsByKeyboardTest {
         push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT4, KeyCode.ENTER);
         assertThat(room.said()).contains("Correct. 5 points").anyMatch(text -> text.startsWith("web runs nowhere."));
         push(KeyCode.ENTER, KeyCode.F5);
-        assertThat(room.said()).contains("node1 crashes: web runs", "Not met: it is stopped");
+        assertThat(room.said()).contains("Required: web runs", "node1 crashes: it is stopped");
         select("web-on-node1");
         type("#field-score", "100");
         type("#field-discovery", "");

@@ -102,10 +102,10 @@ class LessonsByMouseTest {
         assertThat(room.points()).as("the first answer scores").isEqualTo("2 of 15");
         click("#lesson-next");
         click("#lesson-check");
-        assertThat(room.said()).contains("node1 crashes: web runs", "Not met: it is stopped");
+        assertThat(room.said()).contains("Required: web runs", "node1 crashes: it is stopped");
         click("#lesson-show");
-        type("#field-discovery .text-field", "");
         type("#field-score .text-field", "100");
+        type("#field-discovery .text-field", "");
         room.isSolved();
         assertThat(room.points()).isEqualTo("12 of 15");
         click("#lesson-leave");
@@ -148,6 +148,8 @@ class LessonsByMouseTest {
         add("meta-attribute", "remote-addr", "10.0.0.101");
         click("#lesson-check");
         room.isSolved();
+        click("#lesson-edit");
+        clickOnCanvas("shop");
         click("#tab-stack");
         assertThat(window.labels(".stack-kind")).contains("guest node", "cluster node");
     }

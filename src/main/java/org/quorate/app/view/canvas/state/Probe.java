@@ -33,8 +33,8 @@ public interface Probe {
         return true;
     }
 
-    /// Whether nodes show how they are fenced.
-    default boolean showsShields() {
+    /// Whether a slide may show only what a step affects.
+    default boolean allowsFraming() {
         return true;
     }
 
