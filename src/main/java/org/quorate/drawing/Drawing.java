@@ -135,7 +135,7 @@ public final class Drawing {
     }
 
     private static Directory directory(Scene scene) {
-        return new Directory(scene.facts(), scene.topology(), scene.arrangement().labelsPorts());
+        return new Directory(scene.facts(), scene.topology(), scene.arrangement().labelsPorts(), scene.absentVoters());
     }
 
     /// The same, with all but some boxes stepping back.

@@ -138,6 +138,7 @@ class SmallWindowTest {
         Frames.pass();
         assertThat(lanes.isVisible()).isTrue();
         assertClusterNodesAreInView(window);
+        window.run(Command.WHAT_IF_MODE);
     }
 
     private static void assertClusterNodesAreInView(TestWindow window) {

@@ -66,6 +66,18 @@ class FoundDrawingTest {
     }
 
     @Test
+    void anUncleanNodeHasNoVoteAndIsKeptInView() throws Exception {
+        Imported lost = imported("recovery/lost-node.xml", UnaryOperator.identity(), false);
+        DisplayList hardware = new Drawing(Scene.of(lost.design(), lost.facts(), Placement.drawn(lost.facts())), new BundledFonts())
+                .list(View.at(0.7), LinkSet.NONE);
+        ClusterDiagram cluster = new ClusterDiagram(lost.facts(), List.of(), ClusterChoices.INITIAL, Optional.empty());
+
+        assertThat(hardware.groups().stream().flatMap(group -> group.shapes().stream()))
+                .filteredOn(shape -> shape instanceof Shape.Text text && text.text().contains("1 vote")).hasSize(2);
+        assertThat(cluster.landmarks()).as("the cluster nodes, node2 and remote1").hasSize(3);
+    }
+
+    @Test
     void theServicesViewMarksBlockedAndFailedResources() throws Exception {
         assertThat(chips(imported("recovery/lost-node.xml", UnaryOperator.identity(), false).facts())).containsExactly(
                 "blocked on remote1");

@@ -1,5 +1,6 @@
 package org.quorate.app.view;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.state.Framing;
@@ -19,7 +20,7 @@ public final class DiagramLens implements Lens {
     private final boolean centred;
     private final Framing framing;
     private Rect content = new Rect(0, 0, 0, 0);
-    private Optional<Rect> core = Optional.empty();
+    private List<Rect> landmarks = List.of();
 
     /// @param centred whether a diagram that is smaller than the view is in its middle, instead of at the top left
     DiagramLens(Runnable changed, boolean centred) {
@@ -41,7 +42,7 @@ public final class DiagramLens implements Lens {
     /// @param isHeld whether a drag is under way
     void update(Optional<? extends LaidOut> shown, double width, double height, boolean isHeld) {
         Rect diagram = shown.map(LaidOut::bounds).orElse(new Rect(0, 0, 0, 0));
-        core = shown.flatMap(LaidOut::core);
+        landmarks = shown.map(LaidOut::landmarks).orElse(List.of());
         Rect before = content;
         content = new Rect(diagram.x() - MARGIN, diagram.y() - (diagram.y() < 0 ? 4 : MARGIN), diagram.width() + 2 * MARGIN,
                 diagram.height() + 2 * MARGIN);
@@ -85,7 +86,13 @@ public final class DiagramLens implements Lens {
 
     private Viewport fittingWhole(Viewport viewport, Rect all) {
         Viewport fitted = fitting(viewport, all);
-        return core.map(area -> limited(fitted.centred(area.centerX(), area.centerY()))).orElse(fitted);
+        if (!landmarks.isEmpty()) {
+            fitted = fitted.centred(landmarks.getFirst().centerX(), landmarks.getFirst().centerY());
+        }
+        for (Rect area : landmarks.reversed()) {
+            fitted = fitted.revealing(area);
+        }
+        return limited(fitted);
     }
 
     private Viewport fitting(Viewport viewport, Rect area) {

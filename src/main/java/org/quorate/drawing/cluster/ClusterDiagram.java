@@ -13,6 +13,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.drawing.sketch.Sketch;
+import org.quorate.drawing.state.AbsentVoters;
 import org.quorate.drawing.state.Shield;
 import org.quorate.finding.Finding;
 import org.quorate.layout.Rect;
@@ -26,7 +27,6 @@ import org.quorate.layout.cluster.ShownNode;
 import org.quorate.layout.cluster.ShownNodes;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.playback.FencingProgress;
@@ -48,12 +48,14 @@ public final class ClusterDiagram implements LaidOut {
     private final Map<String, Shield> shields = new HashMap<>();
     private final Rect bounds;
     private final Abbreviations names;
+    private final Set<String> absent;
 
     /// @param step the what-if step; empty for normal operation
     public ClusterDiagram(Facts facts, List<Finding> findings, ClusterChoices choices, Optional<Snapshot> step) {
         this.facts = facts;
         this.choices = choices;
         this.step = step;
+        absent = step.map(AbsentVoters::at).orElseGet(() -> AbsentVoters.atStart(facts));
         source = step.isPresent() ? Connections.Source.WHAT_IF : Connections.of(facts).source();
         List<ShownNode> nodes = step.map(ShownNodes::at).orElseGet(() -> ShownNodes.of(facts, findings));
         Optional<Outage> outage = step.map(now -> now.outcome().after().outage(now.facts()));
@@ -122,10 +124,7 @@ public final class ClusterDiagram implements LaidOut {
 
     /// Returns the votes that a member contributes.
     public int votes(ShownNode member) {
-        boolean absent = step.map(now -> now.isCounted()
-                ? member.activity() == NodeActivity.FENCED || partitions().stream().noneMatch(each -> each.nodes().contains(member.name()))
-                : now.votes().partition(member.name()).isEmpty()).orElseGet(() -> QuorumState.of(facts).absent().contains(member.name()));
-        return absent ? 0 : facts.votes().nodes().getOrDefault(member.name(), 0);
+        return absent.contains(member.name()) ? 0 : facts.votes().nodes().getOrDefault(member.name(), 0);
     }
 
     /// A bundle replica is fenced like a guest of its holder.
@@ -159,10 +158,16 @@ public final class ClusterDiagram implements LaidOut {
         return bounds;
     }
 
-    /// Returns the cluster nodes of the first band.
+    /// Returns the cluster nodes of one band, and then the failed nodes. That band is the first with a failed node, if there is one.
     @Override
-    public Optional<Rect> core() {
-        return layout.rows().stream().limit(2).flatMap(row -> row.members().stream()).map(Spot::bounds).reduce(Rect::union);
+    public List<Rect> landmarks() {
+        List<Rect> failed = layout.spots().stream().filter(spot -> spot.box().first().activity().isFailed()).map(Spot::bounds).toList();
+        List<Rect> members = layout.rows().stream().flatMap(row -> row.members().stream()).map(Spot::bounds).toList();
+        List<Rect> bands = layout.bands().stream().filter(band -> members.stream().anyMatch(band::overlaps)).toList();
+        Optional<Rect> band = bands.stream().filter(each -> failed.stream().anyMatch(each::overlaps)).findFirst()
+                .or(() -> bands.stream().findFirst());
+        Optional<Rect> core = band.flatMap(chosen -> members.stream().filter(chosen::overlaps).reduce(Rect::union));
+        return Stream.concat(core.stream(), failed.stream()).toList();
     }
 
     @Override

@@ -20,12 +20,15 @@ public record CardPorts(NetworkColours colours, CableStates states) {
     private static final double SIDE = 7;
     /// The side of a port without a label.
     private static final double QUIET_SIDE = 5;
+    private static final double SIDE_AT_LABEL = 4;
 
     public void draw(Placed card, ZoomedArrangement seen, Pen pen) {
         List<Lead> leads = card.box().cabling().ports();
         double unit = pen.view().unit();
         boolean isLabelled = seen.arrangement().labelsPorts();
-        double side = (isLabelled ? SIDE : QUIET_SIDE) * (pen.view().isFull() ? 1 : Math.min(1, 10 * pen.view().zoom() / SIDE));
+        // Below the detailed level, a larger port would touch its label.
+        double side = seen.portLabels().isPresent() ? SIDE_AT_LABEL : (isLabelled ? SIDE : QUIET_SIDE)
+                * (pen.view().isFull() ? 1 : Math.min(1, 10 * pen.view().zoom() / SIDE));
         for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
             Lead lead = leads.get(i);
             Token colour = states.of(lead).isOut() ? Token.FAILED_MARK

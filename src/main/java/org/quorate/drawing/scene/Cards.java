@@ -50,7 +50,7 @@ final class Cards {
         this.directory = directory;
         this.changed = switch (detail.changes()) {
             case EXPLAINED -> changed;
-            case NAMED -> new ChangedBoxes(changed.named(), changed.moves(), Map.of(), Map.of(), changed.list());
+            case NAMED -> new ChangedBoxes(changed.named(), changed.moves(), Map.of(), Map.of(), changed.list(), changed.absent());
             case MARKED -> ChangedBoxes.NONE;
         };
         this.detail = detail;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.state.AbsentVoters;
 import org.quorate.drawing.state.ChangeList;
 import org.quorate.drawing.state.Standings;
 import org.quorate.drawing.state.StandingsReading;
@@ -26,9 +27,10 @@ import org.quorate.simulate.whatif.timeline.StepChange;
 /// @param tagged   the hosts that state their condition in words, with the shortest such words
 /// @param departed for each host, the boxes that have left it, at their former positions
 /// @param list     the same changes in words
+/// @param absent   the cluster nodes whose votes do not count at the step; empty without a step
 public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed,
-                           ChangeList list) {
-    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of(), ChangeList.NONE);
+                           ChangeList list, Optional<Set<String>> absent) {
+    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of(), ChangeList.NONE, Optional.empty());
 
     /// The names of the two machines of a move.
     public record Move(String from, String to) {
@@ -50,7 +52,7 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
     }
 
     static ChangedBoxes of(Collection<BoxId> changed, Arrangement arrangement) {
-        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of(), ChangeList.NONE);
+        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of(), ChangeList.NONE, Optional.empty());
     }
 
     /// @param before the boxes in normal operation
@@ -87,7 +89,8 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
             }
         }));
         tagged.keySet().removeIf(id -> after.find(id).filter(box -> box.kind() == Kind.HOST).isEmpty());
-        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed, ChangeList.at(moment));
+        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed, ChangeList.at(moment),
+                Optional.of(AbsentVoters.at(moment)));
     }
 
     private static Placed parent(Placed box, Arrangement arrangement) {

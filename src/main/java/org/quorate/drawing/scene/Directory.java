@@ -41,6 +41,7 @@ public final class Directory {
     private final Facts facts;
     private final Map<ElementId, Node> nodes = new HashMap<>();
     private final Map<ElementId, Primitive> makers = new HashMap<>();
+    private final Set<String> absent;
     private final List<ElementId> rings;
     private final NetworkColours colours;
     private final Map<String, FencingMatrix.ByDevice> fencing = new ConcurrentHashMap<>();
@@ -50,12 +51,14 @@ public final class Directory {
     private final Map<String, Set<String>> tags = new HashMap<>();
 
     public Directory(Facts facts) {
-        this(facts, facts.topology(), false);
+        this(facts, facts.topology(), false, Set.of());
     }
 
     /// @param drawn has the objects of all boxes, in a comparison also the removed ones
     /// @param coloursNetworks whether each network has its colour
-    public Directory(Facts facts, Topology drawn, boolean coloursNetworks) {
+    /// @param absent the cluster nodes whose votes do not count
+    public Directory(Facts facts, Topology drawn, boolean coloursNetworks, Set<String> absent) {
+        this.absent = absent;
         this.drawn = drawn;
         this.facts = facts;
         this.topology = facts.topology();
@@ -193,7 +196,7 @@ public final class Directory {
     }
 
     public int votes(Node node) {
-        return facts.votes().nodes().getOrDefault(node.name(), 0);
+        return absent.contains(node.name()) ? 0 : facts.votes().nodes().getOrDefault(node.name(), 0);
     }
 
     /// Returns the role and the votes of a node: "cluster node", "1 vote".

@@ -152,6 +152,11 @@ public final class Scene {
         return facts;
     }
 
+    /// The cluster nodes whose votes do not count in this scene.
+    public Set<String> absentVoters() {
+        return whole.absentVoters();
+    }
+
     /// The boxes that are drawn.
     public Arrangement arrangement() {
         return arrangement;

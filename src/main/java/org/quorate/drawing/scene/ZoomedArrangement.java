@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
@@ -122,6 +123,10 @@ public final class ZoomedArrangement {
     /// Returns the list of changes, if a box is the card that an overview has for it.
     public Optional<ChangeList> changeList(Placed box) {
         return box.id().equals(OverviewPlan.CHANGES) ? Optional.of(zooms.changed().list()) : Optional.empty();
+    }
+
+    Set<String> absentVoters() {
+        return zooms.absentVoters();
     }
 
     private Cards cards() {

@@ -7,16 +7,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.AbsentVoters;
 import org.quorate.drawing.state.ChangeList;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.LabelledLayout;
 import org.quorate.model.Diagram;
 import org.quorate.model.Topology;
+import org.quorate.simulate.StartState;
 
 /// Chooses the [Detail] of one arrangement for each zoom, and holds what all zooms share.
 final class Zooms {
@@ -168,9 +171,13 @@ final class Zooms {
 
     synchronized Directory directory() {
         if (directory == null) {
-            directory = new Directory(facts, topology, arrangement.labelsPorts());
+            directory = new Directory(facts, topology, arrangement.labelsPorts(), absentVoters());
         }
         return directory;
+    }
+
+    Set<String> absentVoters() {
+        return changed.absent().orElseGet(() -> StartState.of(facts).isImported() ? AbsentVoters.atStart(facts) : Set.of());
     }
 
     synchronized Cards cards(Detail detail) {

@@ -1,6 +1,7 @@
 package org.quorate.drawing.sketch;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
@@ -13,9 +14,9 @@ public interface LaidOut {
 
     Rect bounds();
 
-    /// Returns the area that Fit keeps in view if the whole diagram is too large. Empty: its upper left corner.
-    default Optional<Rect> core() {
-        return Optional.empty();
+    /// Returns the areas that Fit keeps in view if the whole diagram is too large, the most important first. Empty: its upper left corner.
+    default List<Rect> landmarks() {
+        return List.of();
     }
 
     /// Returns the area of the visible boxes that show some objects.
