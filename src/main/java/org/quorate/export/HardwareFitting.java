@@ -37,8 +37,8 @@ final class HardwareFitting {
     private static final Set<Kind> ESSENTIAL = EnumSet.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.HOST);
     /// Below this zoom, a failure is easier to follow in an excerpt.
     private static final double LEAST_WHOLE = 0.5;
-    /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
-    private static final int MOST_CORRECTIONS = 3;
+    /// Lines and marks reach beyond the boxes, so the first zoom can be too large. A correction can also change the level of detail.
+    private static final int MOST_CORRECTIONS = 6;
 
     private final HardwarePicture picture;
     private final Design design;

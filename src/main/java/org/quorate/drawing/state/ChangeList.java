@@ -24,7 +24,7 @@ public record ChangeList(List<Section> sections) {
     public static final double PADDING = 5;
     /// The width of the sign before a title.
     public static final double SIGN = 15;
-    private static final double WIDEST_LINE = 230;
+    private static final double WIDEST_LINE = 210;
     /// So many rows fit the canvas of a laptop.
     private static final int MOST_ROWS = 22;
 
@@ -92,19 +92,19 @@ public record ChangeList(List<Section> sections) {
         }, LinkedHashMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>();
         for (List<Entry> group : groups.values()) {
-            Sketch.wrapped(text(group), TEXT, WIDEST_LINE).forEach(line -> lines.add(Sketch.fitted(line, TEXT, 2 * WIDEST_LINE)));
+            Sketch.wrapped(text(group, form), TEXT, WIDEST_LINE).forEach(line -> lines.add(Sketch.fitted(line, TEXT, 2 * WIDEST_LINE)));
         }
         return lines;
     }
 
-    private static String text(List<Entry> group) {
+    private static String text(List<Entry> group, Form form) {
         String names = Ranges.sorted(group.stream().map(Entry::name).toList());
         List<String> services = group.stream().flatMap(entry -> entry.services().stream()).toList();
         String subject = services.isEmpty() ? names : names + " with " + Ranges.sorted(services);
         String from = Ranges.sorted(group.stream().map(Entry::from).filter(node -> !node.isEmpty()).toList());
         String to = Ranges.sorted(group.stream().map(Entry::to).filter(node -> !node.isEmpty()).toList());
         if (to.isEmpty()) {
-            return from.isEmpty() ? subject : subject + ", was on " + from;
+            return from.isEmpty() || form == Form.SUMMARY ? subject : subject + ", was on " + from;
         }
         return from.isEmpty() ? subject + " on " + to : subject + ": " + from + " → " + to;
     }

@@ -82,6 +82,7 @@ public final class TimelineBar extends VBox implements Playback {
         words.setWrapText(true);
         words.setMinHeight(USE_PREF_SIZE);
         detail.setWrapText(true);
+        detail.setMinHeight(USE_PREF_SIZE);
         words.setMaxWidth(Double.MAX_VALUE);
         words.widthProperty().subscribe(this::writeWords);
         play.getStyleClass().remove("flat");
