@@ -9,6 +9,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import javafx.animation.PauseTransition;
+import javafx.scene.input.Clipboard;
+import org.junit.jupiter.api.Test;
+import org.quorate.app.widget.control.Copied;
+import org.quorate.finding.Fix;
+import org.quorate.model.Site;
+import org.quorate.Designs;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +81,34 @@ class OutdatedResultsLawTest {
             window.run(Command.PRESENT);
         }
         softly.assertAll();
+    }
+
+    @Test
+    void aFixIsNotAppliedToTheNextDesign(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).design());
+        Fix fix = new Fix("Add a site", Edit.put("Add a site", new Site(ElementId.of("north"), "north")), false);
+        try (AutoCloseable _ = window.pauseBackground()) {
+            Frames.after(() -> {
+                window.parts().area().panels().guardedFix().ofAdvice(fix);
+                window.store().begin(Designs.cluster().nodes(3).design());
+            });
+        }
+        window.settle();
+        assertThat(window.session().steps()).isEmpty();
+    }
+
+    @Test
+    void copyWaitsForTheExportOfThePresentDesign(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(2).resource("app").design());
+        window.openPanel("export");
+        window.settle();
+        Frames.after(() -> Copied.text("nothing"));
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.commit(Edit.rename(id(window, "app"), "shop"));
+            window.fire("#export-copy");
+            assertThat(ScreenWalk.read(() -> Clipboard.getSystemClipboard().getString())).isEqualTo("nothing");
+        }
+        Frames.until(() -> Clipboard.getSystemClipboard().getString().contains("shop"));
     }
 
     private static void show(Screen screen, TestWindow window) throws Exception {

@@ -24,6 +24,7 @@ import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.paint.ListCanvas;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.app.view.canvas.state.Viewport;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.drawing.shape.DisplayList;
@@ -90,6 +91,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         hint.getChildren().add(empty);
         node().parentProperty().subscribe(parent -> model().setActive(parent != null));
         model().listen(this::changed);
+        new PendingMark(model().freshness()).apply(this, explanation, zoom);
     }
 
     public abstract DiagramModel<D> model();

@@ -38,11 +38,6 @@ public final class Views extends BorderPane {
         this.selection = selection;
         shown = new ReadOnlyObjectWrapper<>(all.getFirst());
         all.forEach(view -> view.node().setMinSize(0, 0));
-        for (DesignView view : all) {
-            PendingMark pending = new PendingMark(view.freshness());
-            pending.apply(view.node());
-            view.foot().ifPresent(pending::apply);
-        }
         sign = new PendingMark(Freshness.worse(shown.flatMap(DesignView::freshness), overlays.flatMap(each -> each))).sign();
         sign.setManaged(false);
         sign.setViewOrder(-1);

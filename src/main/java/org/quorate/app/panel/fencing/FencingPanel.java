@@ -43,6 +43,7 @@ import org.quorate.model.ElementId;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
+import org.quorate.text.Abbreviations;
 
 /// The fencing matrix: a row for each cluster node and remote node, a column for each try, at last how it comes out;
 /// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try or a result explains it.
@@ -59,6 +60,7 @@ public final class FencingPanel implements Panel {
     private final HBox accessory;
     private final StackPane content = new StackPane();
     private final Supplier<String> resultTitle;
+    private List<FencingMatrix.ByDevice> rows = List.of();
     private int tries;
     private long levels;
     private boolean hasResults;
@@ -125,7 +127,7 @@ public final class FencingPanel implements Panel {
         FencingMatrix matrix = fencing.matrix();
         Map<Node, NodeFenceability> results = new HashMap<>();
         fencing.nodes().forEach(node -> results.put(node.row().node(), node));
-        List<FencingMatrix.ByDevice> rows = matrix.byDevice().toList();
+        rows = matrix.byDevice().toList();
         List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
         tries = rows.stream().mapToInt(row -> hasLevels(row) ? row.ways().size() : Math.min(1, row.ways().size())).max().orElse(0);
         levels = rows.stream().mapToLong(row -> row.ways().stream().filter(way -> way.level().isPresent()).count()).max().orElse(0);
@@ -149,6 +151,13 @@ public final class FencingPanel implements Panel {
         table.setVisible(false);
         empty.setText(text);
         empty.setVisible(true);
+    }
+
+    private Abbreviations names() {
+        Stream<String> nodes = rows.stream().map(row -> row.node().name());
+        Stream<String> devices =
+                rows.stream().flatMap(row -> row.ways().stream()).flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::device);
+        return new Abbreviations(Stream.concat(nodes, devices).distinct().toList());
     }
 
     private void addColumns() {
@@ -242,7 +251,7 @@ public final class FencingPanel implements Panel {
     private void addGuests(List<FencingMatrix.WithHost> guests, Map<Node, NodeFenceability> results) {
         int at = row();
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
-        Label target = MatrixName.of(new Label(names, Kinds.icon(Kind.GUEST, 16)));
+        Label target = MatrixName.of(new Label(names, Kinds.icon(Kind.GUEST, 16)), this::names);
         target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
         table.add(target, 0, at);
         if (tries > 0) {
@@ -263,7 +272,7 @@ public final class FencingPanel implements Panel {
             case REMOTE -> Kind.REMOTE_HOST;
             case GUEST -> Kind.GUEST;
         };
-        Button target = MatrixName.of(new Button(node.name(), Kinds.icon(kind, 16)));
+        Button target = MatrixName.of(new Button(node.name(), Kinds.icon(kind, 16)), this::names);
         target.setMnemonicParsing(false);
         target.getStyleClass().addAll("flat", "matrix-target");
         target.setOnAction(event -> go.accept(node.machine().orElse(node.element())));
@@ -279,7 +288,7 @@ public final class FencingPanel implements Panel {
         if (!isExplainedBelow) {
             name.setGraphic(Mark.of(assurance).icon());
         }
-        HBox cell = new HBox(8, MatrixName.of(name));
+        HBox cell = new HBox(8, MatrixName.of(name, this::names));
         if (!way.verdict().isPossible()) {
             Label reason = Labels.wrapped(way.verdict().text(), "condition");
             reason.setPrefWidth(160);

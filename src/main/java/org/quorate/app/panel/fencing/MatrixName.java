@@ -1,9 +1,10 @@
 package org.quorate.app.panel.fencing;
 
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
-import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.ShortNames;
+import org.quorate.text.Abbreviations;
 
 /// Lets the names in the fencing matrix give way in a narrow panel, so that the result column stays in view. Several names wrap, and
 /// only a very long name is shortened.
@@ -16,9 +17,10 @@ final class MatrixName {
     private MatrixName() {
     }
 
-    static <T extends Labeled> T of(T label) {
+    /// @param names those from which a shortened name must differ
+    static <T extends Labeled> T of(T label, Supplier<Abbreviations> names) {
         String[] words = label.getText().split(" ");
-        label.getStyleClass().add(Labels.NAME);
+        ShortNames.in(label, _ -> words.length == 1, names);
         label.fontProperty().subscribe(font -> {
             double widest = Stream.of(words).mapToDouble(word -> ShortNames.width(word, font)).max().orElse(0);
             label.setMinWidth(Math.ceil(Math.min(widest, LONG_NAME_WIDTH)) + TRIMMINGS);

@@ -38,6 +38,7 @@ import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Picture;
 import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.app.view.canvas.state.Viewport;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.compose.Offer;
@@ -145,6 +146,7 @@ public final class CanvasView extends Region implements DesignView {
         getChildren().addAll(beginning, addNetwork, locks, signs, foot.largeMap(), rename.field(), rename.reason(), noteEditor.field());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         pictures = new PictureSource(model, tasks);
+        new PendingMark(pictures.freshness()).apply(this);
         model.listen(this::changed);
         focusVisibleProperty().addListener(_ -> requestLayout());
         themes.themeProperty().addListener((_, _, theme) -> {

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.InvalidationListener;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import org.quorate.text.Abbreviations;
@@ -24,12 +24,12 @@ public final class ShortNames {
     }
 
     /// @param names is asked only if the text does not fit
-    public static Label in(Label label, Supplier<Abbreviations> names) {
+    public static <T extends Labeled> T in(T label, Supplier<Abbreviations> names) {
         return in(label, _ -> true, names);
     }
 
     /// The same for a label that also shows other texts. Those are cut at their end.
-    public static Label in(Label label, Predicate<String> isName, Supplier<Abbreviations> names) {
+    public static <T extends Labeled> T in(T label, Predicate<String> isName, Supplier<Abbreviations> names) {
         InvalidationListener update = _ -> label.setEllipsisString(isName.test(label.getText()) ? ending(label, names) : ELLIPSIS);
         label.getStyleClass().add(Labels.NAME);
         label.setMinWidth(0);
@@ -47,7 +47,7 @@ public final class ShortNames {
         return measured.getLayoutBounds().getWidth();
     }
 
-    private static String ending(Label label, Supplier<Abbreviations> names) {
+    private static String ending(Labeled label, Supplier<Abbreviations> names) {
         String name = label.getText();
         Font font = label.getFont();
         Node icon = label.getGraphic();
