@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.mode.lesson.Material.Posed;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.lesson.Attempt;
 import org.quorate.lesson.Judge;
 import org.quorate.lesson.Lesson;
@@ -25,6 +26,7 @@ final class Course {
 
     private final Material material;
     private final Newest judging;
+    private final PendingMark pending;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private Attempt attempt;
     private List<String> answer = List.of();
@@ -44,6 +46,7 @@ final class Course {
         this.attempt = new Attempt(Math.clamp(attempt.step(), 0, material.lesson().steps().size() - 1), attempt.predictions(),
                 attempt.hints());
         judging = new Newest(tasks);
+        pending = new PendingMark(judging.freshness());
         revealed = attempt.predictions().size() > asked();
     }
 
@@ -226,6 +229,11 @@ final class Course {
     void showReplay(boolean wanted) {
         replaying = wanted && replay.isPresent();
         tell();
+    }
+
+    /// The mark for whatever shows the score.
+    PendingMark pending() {
+        return pending;
     }
 
     /// Says which goals a design meets.

@@ -347,9 +347,16 @@ final class LessonPanel extends BorderPane {
         if (course.replay().isPresent() && !course.isReplaying()) {
             card.getChildren().add(1, button("lesson-replay", "Simulate again", "mdi2p-play", () -> course.showReplay(true)));
         }
-        course.score().ifPresent(score -> card.getChildren().add(new GoalList(course.lesson(), score, requests.play())));
+        course.score().ifPresent(score -> addGoals(card, score));
+        course.pending().dim(card.getChildren().getFirst());
         buttons.getChildren().addAll(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()),
                 button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution()));
+    }
+
+    private void addGoals(VBox card, Score score) {
+        GoalList goals = new GoalList(course.lesson(), score, requests.play());
+        course.pending().dim(goals);
+        card.getChildren().add(goals);
     }
 
     private void solve(VBox card, Step.Solve solve) {
@@ -375,7 +382,8 @@ final class LessonPanel extends BorderPane {
                     .formatted(Names.listed(course.locked())), "lesson-wrong", "lesson-verdict");
             card.getChildren().add(button("lesson-undo", "Undo", "mdi2u-undo", requests.undo()));
         }
-        course.score().ifPresent(score -> card.getChildren().add(new GoalList(course.lesson(), score, requests.play())));
+        course.score().ifPresent(score -> addGoals(card, score));
+        card.lookupAll(".lesson-verdict").forEach(course.pending()::dim);
         course.hints().forEach(hint -> {
             HBox told = line(Icons.of("mdi2l-lightbulb-on-outline", "info-icon"), Labels.wrapped(read(hint)));
             told.getStyleClass().add("lesson-hint");
