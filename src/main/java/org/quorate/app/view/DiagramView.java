@@ -91,7 +91,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         hint.getChildren().add(empty);
         node().parentProperty().subscribe(parent -> model().setActive(parent != null));
         model().listen(this::changed);
-        new PendingMark(model().freshness()).apply(this, explanation, zoom);
+        new PendingMark(model().freshness()).apply(this, zoom);
     }
 
     public abstract DiagramModel<D> model();
