@@ -36,6 +36,8 @@ public final class SizingBar extends HBox {
     private static final String PENDING = "…";
     /// In a wider bar, only the connections wrap.
     private static final double NARROW = 800;
+    /// A longer name does not fit into a narrow bar.
+    private static final int LONGEST_NAME = 16;
 
     private final DesignSession session;
     private final Newest counting;
@@ -157,7 +159,8 @@ public final class SizingBar extends HBox {
         if (held.all().isEmpty()) {
             fill(connections, now, note("no remote or guest nodes"));
         } else if (failover.isPresent() && worst.filter(failure -> failure.most() > 0).isEmpty()) {
-            fill(connections, now, note(worst.map(failure -> "now; no failover if %s fails".formatted(failure.member())).orElse("now")));
+            Optional<String> node = worst.map(failure -> failure.member().length() > LONGEST_NAME ? "one node" : failure.member());
+            fill(connections, now, note(node.map("now; no failover if %s fails"::formatted).orElse("now")));
         } else {
             fill(connections, now, note("now"), value(worst.map(failure -> SizingText.number(failure.most())).orElse(PENDING)),
                     note(step.isEmpty() ? "after the worst single node failure" : "after the worst further node failure"));
