@@ -144,7 +144,8 @@ class SmallWindowTest {
     private static void assertClusterNodesAreInView(TestWindow window) {
         ClusterView view = window.lookup("#cluster-view").queryAs(ClusterView.class);
         List<ElementId> nodes = window.design().topology().all(ClusterNode.class).map(ClusterNode::id).toList();
-        Frames.after(() -> assertThat(view.boundsOf(nodes).orElseThrow()).matches(new Rect(0, 0, view.getWidth(), view.getHeight())::contains));
+        Frames.after(() -> assertThat(view.boundsOf(nodes).orElseThrow()).matches(new Rect(0, 0, view.getWidth(), view
+                .getHeight())::contains));
     }
 
     @Test

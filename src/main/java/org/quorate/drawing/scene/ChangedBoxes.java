@@ -29,7 +29,7 @@ import org.quorate.simulate.whatif.timeline.StepChange;
 /// @param list     the same changes in words
 /// @param absent   the cluster nodes whose votes do not count at the step; empty without a step
 public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed,
-                           ChangeList list, Optional<Set<String>> absent) {
+        ChangeList list, Optional<Set<String>> absent) {
     static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of(), ChangeList.NONE, Optional.empty());
 
     /// The names of the two machines of a move.

@@ -14,7 +14,7 @@ import org.quorate.simulate.whatif.impact.ServiceResult;
 /// @param details the worst case and the lost redundancy, a sentence each
 /// @param affected the first service that stays down, or else the first that is interrupted
 public record ImpactSummary(String verdict, List<String> details, List<StepGoals.Line> goals, boolean isRecovered, boolean needsAttention,
-                            Optional<String> affected) {
+        Optional<String> affected) {
 
     public ImpactSummary {
         details = List.copyOf(details);
