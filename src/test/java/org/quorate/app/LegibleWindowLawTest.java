@@ -42,8 +42,8 @@ class LegibleWindowLawTest {
         walkDesign(screens);
         walk("legends", screens::legends);
         walk("inspector", screens::inspector);
-        walk("menus", screens::menus);
         walk("dialogs", screens::otherDialogs);
+        walk("menus", screens::menus);
         walk("lesson", screens::lesson);
         assertLegible(walk);
         if (AREAS.isEmpty()) {

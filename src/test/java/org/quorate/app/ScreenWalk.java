@@ -178,6 +178,7 @@ final class ScreenWalk {
         Platform.runLater(open);
         Frames.pass();
         settle();
+        awaitPreview();
         Window front = read(() -> CutText.frontmost(window.stage()));
         Scene scene = window.stage().getScene();
         if (front != window.stage()) {
@@ -193,6 +194,17 @@ final class ScreenWalk {
         }
         Frames.until(() -> CutText.frontmost(window.stage()) == window.stage() && CutText.sheet(scene).isEmpty());
         return true;
+    }
+
+    /// The window does not count the previews and forecasts of dialogs as work.
+    private void awaitPreview() {
+        try {
+            window.awaitBackground();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(interrupted);
+        }
+        Frames.pass();
     }
 
     static <T> T read(Callable<T> value) {

@@ -214,6 +214,7 @@ final class Screens {
         walk.resize(Size.LAPTOP);
         for (Menu menu : window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus()) {
             requireDialog("menu-" + menu.getText().replace("_", ""), menu::show);
+            Frames.after(menu::hide);
         }
     }
 
@@ -275,12 +276,12 @@ final class Screens {
 
     /// Answers each question with its first choice, up to the repair.
     void lesson() throws TimeoutException {
-        // Nothing is unsaved then.
-        Frames.after(() -> window.store().begin(window.design()));
         window.dialogs().forget();
+        markSaved();
         window.run(Command.MAKE_LESSON);
         walk.atBothSizes(() -> walk.inspect("lesson-maker"));
-        walk.press("#lesson-leave");
+        assertThat(walk.press("#lesson-leave")).as("the lesson maker is open").isTrue();
+        markSaved();
         Frames.after(() -> window.designer().files().openLesson(Lessons.all().get(10)));
         Frames.until(() -> !walk.buttons("#lesson-leave").isEmpty());
         for (int step = 1; step <= LESSON_STEPS; step++) {
@@ -294,6 +295,10 @@ final class Screens {
         walk.press("#lesson-check");
         walk.atBothSizes(() -> walk.inspect("lesson-refused"));
         walk.press("#lesson-leave");
+    }
+
+    private void markSaved() {
+        Frames.after(() -> TestWindow.load(window.session(), window.design()));
     }
 
     void showRealDialogs() {

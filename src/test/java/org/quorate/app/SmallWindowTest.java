@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
+import org.quorate.app.legibility.CutText;
 import org.quorate.app.view.cluster.ClusterView;
 import org.quorate.cases.Farm;
 import org.quorate.layout.Rect;
@@ -146,6 +147,18 @@ class SmallWindowTest {
         List<ElementId> nodes = window.design().topology().all(ClusterNode.class).map(ClusterNode::id).toList();
         Frames.after(() -> assertThat(view.boundsOf(nodes).orElseThrow()).matches(new Rect(0, 0, view.getWidth(), view
                 .getHeight())::contains));
+    }
+
+    @Test
+    void theQuorumOfAClusterInTroubleCanBeReadInTheNarrowestWindow(TestWindow window) throws Exception {
+        window.open(Path.of("src/test/resources/cases/recovery/lost-node.xml"));
+        Frames.until(() -> window.session().status().isPresent());
+        resize(window, 1000, 720);
+        window.openPanel("quorum");
+        window.settle();
+
+        assertThat(window.labels("#quorum-losses .label")).contains("1 vote, 2 required");
+        assertThat(CutText.inFrontOf(window.stage())).isEmpty();
     }
 
     @Test

@@ -67,6 +67,9 @@ final class FindingsBar extends VBox {
         details.setManaged(isOpen);
         cards.getChildren().setAll(present.stream().limit(isOpen ? CARDS : 0)
                 .map(finding -> new FindingCard(finding, chosen -> fix.accept(finding, chosen), () -> explain.accept(finding))).toList());
+        // Only the fix of the worst finding is the main button.
+        cards.getChildren().stream().skip(1).flatMap(card -> card.lookupAll(".accent").stream())
+                .forEach(button -> button.getStyleClass().remove("accent"));
         if (isOpen && present.size() > CARDS) {
             Hyperlink more = new Hyperlink((present.size() - CARDS) + " more");
             more.setOnAction(_ -> explain.accept(present.get(CARDS)));

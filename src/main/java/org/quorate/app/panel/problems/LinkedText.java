@@ -17,6 +17,9 @@ final class LinkedText extends TextFlow {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d_][\\p{L}\\d_.:-]*[\\p{L}\\d_]|[\\p{L}\\d_]");
 
+    /// A link cannot wrap, and has to fit into the narrowest column.
+    private static final double WIDEST_NAME = 260;
+
     /// @param go shows an object
     LinkedText(String sentence, Names names, Consumer<ElementId> go) {
         getStyleClass().add("linked-text");
@@ -36,6 +39,7 @@ final class LinkedText extends TextFlow {
     static Hyperlink link(String name, ElementId id, Consumer<ElementId> go) {
         Hyperlink link = new Hyperlink(name);
         link.setMnemonicParsing(false);
+        link.setMaxWidth(WIDEST_NAME);
         link.setAccessibleText("Show " + name);
         link.setOnAction(_ -> go.accept(id));
         return link;

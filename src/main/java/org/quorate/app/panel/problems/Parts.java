@@ -6,7 +6,7 @@ import javafx.geometry.Orientation;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.layout.Region;
 
-/// Parts side by side. Where that is too narrow the first one stands above the others, and where it is narrower still each stands alone.
+/// Parts side by side. Where that is too narrow the last one is below the others, and where it is narrower still each stands alone.
 final class Parts extends Region {
 
     private static final double WIDE = 900;
@@ -31,7 +31,7 @@ final class Parts extends Region {
 
     /// the parts of each row, by number
     private List<List<Integer>> rows(double width) {
-        return width >= WIDE ? List.of(List.of(0, 1, 2)) : width >= NARROW ? List.of(List.of(0), List.of(1, 2))
+        return width >= WIDE ? List.of(List.of(0, 1, 2)) : width >= NARROW ? List.of(List.of(0, 1), List.of(2))
                 : List.of(List.of(0), List.of(1), List.of(2));
     }
 

@@ -44,7 +44,6 @@ final class UnjudgedFoot extends HBox {
         tell.setVisible(false);
         tell.setOnAction(_ -> Cards.show(tell, card()));
         reasons.setMaxWidth(Double.MAX_VALUE);
-        reasons.setPrefWidth(0);
         reasons.widthProperty().subscribe(this::showReasons);
         setMinHeight(USE_PREF_SIZE);
         HBox.setHgrow(reasons, Priority.ALWAYS);

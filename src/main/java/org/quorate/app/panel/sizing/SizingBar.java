@@ -34,8 +34,10 @@ import org.quorate.text.Count;
 public final class SizingBar extends HBox {
 
     private static final String PENDING = "…";
+    /// A narrower bar leaves the probes to its details.
+    private static final double NARROW = 860;
     /// In a wider bar, only the connections wrap.
-    private static final double NARROW = 800;
+    private static final double NARROWEST = 700;
     /// A longer name does not fit into a narrow bar.
     private static final int LONGEST_NAME = 16;
 
@@ -67,8 +69,10 @@ public final class SizingBar extends HBox {
         details.setOnAction(_ -> showBreakdown(details));
         getChildren().add(details);
         widthProperty().subscribe(width -> {
-            double least = width.doubleValue() < NARROW ? USE_COMPUTED_SIZE : USE_PREF_SIZE;
+            double least = width.doubleValue() < NARROWEST ? USE_COMPUTED_SIZE : USE_PREF_SIZE;
             List.of(members, votes, probes).forEach(row -> ((Region) row.getParent()).setMinWidth(least));
+            probes.getParent().setVisible(width.doubleValue() >= NARROW);
+            probes.getParent().setManaged(width.doubleValue() >= NARROW);
         });
         session.listen((_, _) -> refresh());
         sceneProperty().subscribe(this::refresh);

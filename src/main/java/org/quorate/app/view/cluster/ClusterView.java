@@ -34,6 +34,8 @@ import org.quorate.model.ElementId;
 /// The Cluster view: corosync members with their links, and the remote and guest nodes at the holders of their connections.
 public final class ClusterView extends DiagramView<ClusterDiagram> {
 
+    /// A lower view gives all its height to the diagram.
+    private static final double LEAST_HEIGHT_FOR_SIZING = 160;
     private static final List<List<Command>> MENU = List.of(List.of(Command.CONNECT, Command.FENCE_ALL, Command.FAIL_SELECTION),
             Menus.EXPORTS, List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD));
     /// Larger selections stay in their folds, which are then highlighted.
@@ -60,6 +62,8 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
         pointer = new ClusterPointer(this, editing, actions);
         sizing = new SizingBar(session, tasks);
         pane.setTop(sizing);
+        sizing.visibleProperty().bind(pane.heightProperty().greaterThan(LEAST_HEIGHT_FOR_SIZING));
+        sizing.managedProperty().bind(sizing.visibleProperty());
         first.getStyleClass().add("accent");
         setMinSize(0, 0);
         setPrefSize(0, 0);

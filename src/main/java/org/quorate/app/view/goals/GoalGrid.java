@@ -31,6 +31,7 @@ import org.quorate.drawing.goals.GoalTable;
 import org.quorate.finding.Severity;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.ClusterRows.Entry;
+import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalVerdict;
 
 /// Shows a [GoalTable] with one current cell, which the arrow keys move. Only the lines in view have nodes.
@@ -40,6 +41,7 @@ final class GoalGrid extends ScrollPane {
     private static final double LINE_HEIGHT = 58;
     private static final double NAME_WIDTH = 168;
     private static final int NAME_LETTERS = 28;
+    private static final int LIST_LETTERS = 22;
     private static final double LEAST_COLUMN = 92;
     private static final double SCROLL_BAR = 12;
 
@@ -86,8 +88,8 @@ final class GoalGrid extends ScrollPane {
 
     void show(GoalTable next) {
         table = next;
-        header.getChildren().setAll(name(new Entry(GoalTable.CORNER, "")));
-        next.headings().forEach(text -> header.getChildren().add(inColumn(twoLines(text, "goal-heading"))));
+        header.getChildren().setAll(name(Labels.of(GoalTable.CORNER), new Entry(GoalTable.CORNER, "")));
+        next.headings().forEach(text -> header.getChildren().add(inColumn(twoLines(Labels.name(text.value()), text, "goal-heading"))));
         if (lines.getItems().size() != next.lines().size()) {
             lines.getItems().setAll(IntStream.range(0, next.lines().size()).boxed().toList());
         }
@@ -204,7 +206,10 @@ final class GoalGrid extends ScrollPane {
     }
 
     private HBox line(int index) {
-        HBox line = new HBox(name(table.lines().get(index).heading()));
+        GoalTable.Line content = table.lines().get(index);
+        Label title = content.row().filter(row -> row.services().size() > 1).map(GoalGrid::foldedTitle)
+                .orElseGet(() -> ShortNames.in(Labels.of(content.heading().value()), table::names));
+        HBox line = new HBox(name(title, content.heading()));
         line.getStyleClass().add(index == table.quorumLine() ? "goal-quorum-line" : "goal-line");
         line.setPrefHeight(LINE_HEIGHT);
         IntStream.range(0, table.kinds().size()).forEach(column -> line.getChildren().add(cell(index, column)));
@@ -218,7 +223,7 @@ final class GoalGrid extends ScrollPane {
         if (box.isStopped()) {
             value.setGraphic(Icons.of(Severities.code(Severity.WARNING), Severities.style(Severity.WARNING)));
         }
-        VBox cell = new VBox(value, Labels.of(box.text().detail(), "muted", "goal-detail"));
+        VBox cell = new VBox(value, Labels.name(box.text().detail(), "muted", "goal-detail"));
         if (!box.remark().isEmpty()) {
             cell.getChildren().add(Labels.of(box.remark(), "goal-data-loss", "goal-detail"));
         }
@@ -242,9 +247,9 @@ final class GoalGrid extends ScrollPane {
     }
 
     /// The names stay in view when a narrow window scrolls sideways.
-    private Region name(Entry text) {
+    private Region name(Label title, Entry text) {
         String detail = text.detail().length() > NAME_LETTERS ? text.detail().replaceFirst(" · ", "\n") : text.detail();
-        Region name = twoLines(new Entry(text.value(), detail), "goal-name");
+        Region name = twoLines(title, new Entry(text.value(), detail), "goal-name");
         name.getChildrenUnmodifiable().forEach(this::markName);
         name.setPrefWidth(NAME_WIDTH);
         name.setMinWidth(NAME_WIDTH);
@@ -253,9 +258,20 @@ final class GoalGrid extends ScrollPane {
         return name;
     }
 
-    private Region twoLines(Entry text, String style) {
-        VBox box = new VBox(ShortNames.in(Labels.of(text.value(), "goal-section"), _ -> style.equals("goal-name"), () -> table.names()),
-                Labels.of(text.detail(), "muted", "goal-detail"));
+    /// A list of services that is too long becomes its first name and a count, and the count is never cut.
+    private static Label foldedTitle(GoalRow row) {
+        if (row.label().length() <= LIST_LETTERS) {
+            return Labels.name(row.label());
+        }
+        String others = " and %d more".formatted(row.services().size() - 1);
+        Label title = Labels.name(row.services().getFirst().name() + others);
+        title.setEllipsisString("…" + others);
+        return title;
+    }
+
+    private static Region twoLines(Label title, Entry text, String style) {
+        title.getStyleClass().add("goal-section");
+        VBox box = new VBox(title, Labels.name(text.detail(), "muted", "goal-detail"));
         box.getStyleClass().add(style);
         Hints.on(box, (text.value() + "\n" + text.detail()).strip());
         return box;

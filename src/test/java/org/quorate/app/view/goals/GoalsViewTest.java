@@ -18,6 +18,7 @@ import javafx.scene.layout.Region;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
@@ -304,6 +305,13 @@ class GoalsViewTest {
                 assertThat(cell.getMaxX()).isLessThanOrEqualTo(inScene(grid).getMaxX());
             });
         }
+    }
+
+    @Test
+    void aLongListOfAlikeServicesBecomesANameAndACount() throws Exception {
+        show(Designs.cluster().hosts(3).fenceEach().resource("billing").resource("invoices").resource("payroll").design());
+
+        assertThat(window.labels(".goal-name .goal-section")).contains("billing and 2 more");
     }
 
     @Test

@@ -148,6 +148,8 @@ public final class DependsOnSection {
         title.setId("flow-" + (body.getChildren().size() + 1));
         title.getStyleClass().setAll("flow-title");
         title.setMnemonicParsing(false);
+        title.setWrapText(true);
+        title.setMinHeight(Region.USE_PREF_SIZE);
         title.setUserData(row);
         title.setToggleGroup(choice);
         title.setSelected(isChosen);
