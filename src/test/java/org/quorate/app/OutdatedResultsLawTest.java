@@ -10,22 +10,22 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import javafx.animation.PauseTransition;
 import javafx.scene.input.Clipboard;
-import org.junit.jupiter.api.Test;
-import org.quorate.app.widget.control.Copied;
-import org.quorate.finding.Fix;
-import org.quorate.model.Site;
-import org.quorate.Designs;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.Designs;
 import org.quorate.app.action.Command;
 import org.quorate.app.files.FileReading;
 import org.quorate.app.files.Opened;
+import org.quorate.app.widget.control.Copied;
 import org.quorate.app.widget.control.PendingMark;
+import org.quorate.finding.Fix;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 
 /// No result is shown for the wrong design. A text is outdated if the window shows it before a change, and no longer once all is computed.

@@ -21,6 +21,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.control.WrappedCell;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -51,6 +52,8 @@ public final class CommandsDialog {
         commands.getStyleClass().add("mono");
         commands.setAccessibleText("pcs or crm commands");
         commands.setPrefRowCount(10);
+        commands.setWrapText(true);
+        new PendingMark(reading.freshness()).dim(verdict, preview);
         commands.addEventFilter(KeyEvent.KEY_PRESSED, this::key);
         verdict.setId("pasted-verdict");
         preview.setId("pasted-preview");

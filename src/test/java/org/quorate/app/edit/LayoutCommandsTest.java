@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
-import org.quorate.Designs;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.model.Design;

@@ -33,6 +33,7 @@ final class PreviewPane extends VBox {
         diagram.getStyleClass().add("blueprint-diagram");
         commands.setId("blueprint-script");
         commands.setEditable(false);
+        commands.setWrapText(true);
         commands.getStyleClass().add("mono");
         commands.visibleProperty().bind(diagram.visibleProperty().not());
         pictures = new StackPane(diagram, commands);

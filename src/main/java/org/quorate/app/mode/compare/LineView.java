@@ -31,6 +31,9 @@ record LineView(Optional<Decisions> decisions) {
 
     /// letters of a value and its name
     private static final int ONE_LINE = 32;
+    /// letters of the longest word that fits into a narrow column
+    private static final int SHORT_WORD = 12;
+    private static final Insets BELOW_TITLE = new Insets(0, 0, 0, 23);
     /// shares of the width: object, value
     private static final double[] COLUMNS = {36, 64};
 
@@ -57,12 +60,21 @@ record LineView(Optional<Decisions> decisions) {
         return row;
     }
 
+    /// Counts follow the impact on its line, and lists of failures are below it.
     private static HBox tried(Survival survival) {
         boolean worse = survival.trend() > 0;
-        HBox row = new HBox(grown(Labels.wrapped(survival.what())), Labels.of(survival.before(), "tried-count", "muted"),
-                Labels.of("→", "muted"),
-                Labels.of(survival.now(), "tried-count", worse ? "said-error" : survival.trend() < 0 ? "said-gain" : "muted"),
-                Icons.verdict(!worse));
+        String trend = worse ? "said-error" : survival.trend() < 0 ? "said-gain" : "muted";
+        Label what = grown(Labels.wrapped(survival.what()));
+        HBox row;
+        if (Math.max(survival.before().length(), survival.now().length()) <= SHORT_WORD) {
+            row = new HBox(what, Labels.wrapped(survival.before(), "tried-count", "muted"), Labels.wrapped("→", "muted"),
+                    Labels.wrapped(survival.now(), "tried-count", trend));
+        } else {
+            VBox lines = new VBox(what, Labels.wrapped(survival.before(), "muted"), Labels.wrapped("→ " + survival.now(), trend));
+            HBox.setHgrow(lines, Priority.ALWAYS);
+            row = new HBox(lines);
+        }
+        row.getChildren().add(Icons.verdict(!worse));
         row.getStyleClass().add("difference-tried");
         return row;
     }
@@ -82,9 +94,20 @@ record LineView(Optional<Decisions> decisions) {
         HBox object = new HBox(changed.first() ? sign(sign(change)) : blank(), grown(title));
         changed.at().ifPresent(line -> object.getChildren().addFirst(Labels.of(String.valueOf(line), "difference-line", "mono", "muted")));
         object.getStyleClass().add("difference-object");
-        row.add(object, 0, 0);
-        changed.value().ifPresent(value -> row.add(values(change, value), 1, 0));
-        decisions.filter(_ -> changed.first()).ifPresent(open -> row.add(decision(change, open), 0, 1, COLUMNS.length, 1));
+        Optional<Region> values = changed.value().map(value -> values(change, value));
+        if (Stream.of(Titles.brief(change.title()).split(" ")).allMatch(word -> word.length() <= SHORT_WORD)) {
+            row.add(object, 0, 0);
+            values.ifPresent(beside -> row.add(beside, 1, 0));
+        } else {
+            if (changed.first() || changed.at().isPresent()) {
+                row.add(object, 0, 0, COLUMNS.length, 1);
+            }
+            values.ifPresent(below -> {
+                GridPane.setMargin(below, BELOW_TITLE);
+                row.add(below, 0, 1, COLUMNS.length, 1);
+            });
+        }
+        decisions.filter(_ -> changed.first()).ifPresent(open -> row.add(decision(change, open), 0, 2, COLUMNS.length, 1));
         row.getStyleClass().add("difference-change");
         return row;
     }

@@ -305,6 +305,7 @@ final class FencingDialog extends VBox {
         TextArea text = new TextArea(Runner.omittedFrom(script));
         text.setId("fencing-script");
         text.setEditable(false);
+        text.setWrapText(true);
         text.getStyleClass().add("mono");
         text.setPrefSize(880, 440);
         if (dialogs.choose("pcs commands for this change", text, List.of(COPY, "Close")).equals(COPY)) {
