@@ -3,10 +3,11 @@ package org.quorate.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,9 +98,7 @@ class LegibleWindowLawTest {
 
     private static void walk(String area, ScreenWalk.Steps steps) throws TimeoutException {
         if (AREAS.map(areas -> areas.contains(area)).orElse(true)) {
-            long t = System.nanoTime(); //TEMP
             steps.take();
-            System.out.println("TIME " + area + " " + (System.nanoTime() - t) / 1000000); //TEMP
         }
     }
 
@@ -113,7 +112,7 @@ class LegibleWindowLawTest {
         List<Class<?>> screens = new ArrayList<>();
         try (Stream<Path> files = Files.walk(sources.resolve("org/quorate/app"))) {
             for (Path file : files.filter(each -> Character.isUpperCase(each.getFileName().toString().charAt(0))).toList()) {
-                String name = sources.relativize(file).toString().replace(".java", "").replace(java.io.File.separatorChar, '.');
+                String name = sources.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
                 Stream.of(Class.forName(name, false, Panel.class.getClassLoader()).getNestMembers()).filter(LegibleWindowLawTest::isScreen)
                         .forEach(screens::add);
             }

@@ -97,7 +97,6 @@ final class ScreenWalk {
         settle();
         String name = design + "-" + screen + "-" + size.width;
         for (Fault fault : CutText.inFrontOf(window.stage())) {
-            if (!faults.containsKey(fault.kind() + fault.path())) System.out.println(name + ": " + fault); //TEMP
             faults.putIfAbsent(fault.kind() + fault.path(), name + ": " + fault);
         }
         read(this::noteSeen);

@@ -37,6 +37,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.RulePage;
 
 /// Leads to the screens of the window, area by area. Each area begins and ends in the Hardware view.
 final class Screens {
@@ -186,7 +187,7 @@ final class Screens {
                 .filter(command -> command.topic() != Topic.WHAT_IF).toList());
         window.select();
         DesignerWindow designer = window.designer();
-        var page = window.parts().program().rules().page("QUO-22").orElseThrow();
+        RulePage page = window.parts().program().rules().page("QUO-22").orElseThrow();
         requireDialog("rule", () -> window.dialogs().choose(page.title(), new RulePageView(page), List.of("Close")));
         requireDialog("spreadsheet", () -> designer.open(List.of(Path.of("samples/hosts.csv"))));
         requireDialog("unreadable-file", () -> designer.open(List.of(Path.of("pom.xml"))));
