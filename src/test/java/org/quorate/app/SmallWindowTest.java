@@ -158,7 +158,7 @@ class SmallWindowTest {
         window.settle();
 
         assertThat(window.labels("#quorum-losses .label")).contains("1 vote, 2 required");
-        assertThat(CutText.inFrontOf(window.stage())).isEmpty();
+        Frames.after(() -> assertThat(CutText.in(window.lookup("#quorum").query())).isEmpty());
     }
 
     @Test

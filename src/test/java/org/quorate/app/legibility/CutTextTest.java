@@ -107,10 +107,17 @@ class CutTextTest {
     @Test
     void aWordMayNotBeBroken() {
         assertThat(faults(() -> {
-            Label narrow = Labels.wrapped("votes");
+            Label narrow = new Label("votes");
+            narrow.setWrapText(true);
+            narrow.setMinWidth(0);
             narrow.setMaxWidth(12);
             return narrow;
         })).containsExactly(Kind.BROKEN_WORD);
+        assertThat(faults(() -> {
+            Label narrow = Labels.wrapped("votes");
+            narrow.setMaxWidth(12);
+            return narrow;
+        })).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.quorate.app.panel.problems;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,6 +44,7 @@ final class UnjudgedFoot extends HBox {
         tell.setMinWidth(USE_PREF_SIZE);
         tell.setVisible(false);
         tell.setOnAction(_ -> Cards.show(tell, card()));
+        reasons.setId("unjudged-reasons");
         reasons.setMaxWidth(Double.MAX_VALUE);
         reasons.widthProperty().subscribe(this::showReasons);
         setMinHeight(USE_PREF_SIZE);
@@ -58,10 +60,10 @@ final class UnjudgedFoot extends HBox {
         tell.setVisible(!facts.isEmpty() || !gaps().isEmpty());
     }
 
-    /// Shows the first reason, and as many further whole reasons as fit on its line. The card lists all.
+    /// Shows the reason that skips most rules, and as many further whole reasons as fit on its line. The card lists all.
     private void showReasons() {
         String shown = "";
-        for (MissingFact fact : facts) {
+        for (MissingFact fact : facts.stream().sorted(Comparator.comparingInt(each -> -each.rules().size())).toList()) {
             String longer = (shown + " " + fact.reason()).strip();
             if (!shown.isEmpty() && ShortNames.width(longer, reasons.getFont()) > reasons.getWidth()) {
                 break;

@@ -32,6 +32,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.legibility.CutText;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
@@ -380,9 +381,11 @@ class ProblemsPanelTest {
     @Test
     void theFootSaysWhichRulesCouldNotJudgeAndLeadsToTheFields(TestWindow window) throws Exception {
         review(window);
-        assertThat(window.labels("#unjudged .label")).contains("11 rules skipped")
-                .anyMatch(text -> text.contains(reason(window, "FEN-24")));
+        assertThat(window.labels("#unjudged .label")).contains("11 rules skipped");
+        Frames.after(() -> assertThat(CutText.in(window.lookup("#unjudged").query())).isEmpty());
+        String reasons = window.labels("#unjudged-reasons").getFirst();
         window.fire("#tell");
+        assertThat(window.labels(".telling .label")).anyMatch(reasons::startsWith);
         assertThat(window.labels(".telling .label")).contains(reason(window, "FEN-24"), "FEN-24, FEN-25");
         Hyperlink hosts = window.lookup(".telling .hyperlink").queryAllAs(Hyperlink.class).stream()
                 .filter(link -> link.getText().equals("Edit hosts")).findFirst().orElseThrow();

@@ -309,9 +309,9 @@ class GoalsViewTest {
 
     @Test
     void aLongListOfAlikeServicesBecomesANameAndACount() throws Exception {
-        show(Designs.cluster().hosts(3).fenceEach().resource("billing").resource("invoices").resource("payroll").design());
+        show(Designs.cluster().hosts(3).fenceEach().resource("invoicing1").resource("invoicing3").resource("invoicing5").design());
 
-        assertThat(window.labels(".goal-name .goal-section")).contains("billing and 2 more");
+        assertThat(window.labels(".goal-name .goal-section")).contains("invoicing1 and 2 more");
     }
 
     @Test
