@@ -321,7 +321,7 @@ public final class FencingPanel implements Panel {
 
     /// Where the reason has no room, the sign stands alone. The result and a click tell the rest.
     private static Label condition(String text) {
-        Label label = Labels.of(text, "condition");
+        Label label = Labels.of("", "condition");
         label.setMinWidth(0);
         label.setPrefWidth(0);
         label.setMaxWidth(Double.MAX_VALUE);
