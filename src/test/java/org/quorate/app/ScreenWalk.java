@@ -100,7 +100,8 @@ final class ScreenWalk {
             faults.putIfAbsent(fault.kind() + fault.path(), name + ": " + fault);
         }
         read(this::noteSeen);
-        PICTURES.filter(_ -> size == Size.LAPTOP || !Boolean.getBoolean("legibility.small")).ifPresent(folder -> Frames.after(() -> picture(folder.resolve(name + ".png"))));
+        PICTURES.filter(_ -> size == Size.LAPTOP || !Boolean.getBoolean("legibility.small")).ifPresent(folder -> Frames.after(() -> picture(
+                folder.resolve(name + ".png"))));
     }
 
     private boolean noteSeen() {

@@ -40,7 +40,8 @@ class WindowCommandsTest {
         Frames.after(whatIf::show);
         assertThat(window.lookup("#menu-compare-crm-simulate .text").queryAllAs(Text.class)).extracting(Text::getText)
                 .contains("Compare with crm_simulate");
-        assertThat(window.lookup(".context-menu").queryAllAs(Region.class)).as("a shadow is a white frame without a compositor").isNotEmpty()
+        assertThat(window.lookup(".context-menu").queryAllAs(Region.class)).as("a shadow is a white frame without a compositor")
+                .isNotEmpty()
                 .allMatch(menu -> menu.getEffect() == null);
         Frames.after(whatIf::hide);
     }

@@ -163,7 +163,8 @@ class LostInstancesTest {
         FoundCibs ignored = FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000).with("interval=\"10s\"",
                 "interval=\"10s\" on-fail=\"ignore\"");
         FoundCibs uncleanButOnline = FoundCibs.lostNode().withNode2Online().withFailed("stop", 0);
-        return List.of(ignored, uncleanButOnline, withoutQuorum(), withLostGuest(), FoundCibs.lostNode().withNode2Online().withFailed("stop", 0)
+        return List.of(ignored, uncleanButOnline, withoutQuorum(), withLostGuest(), FoundCibs.lostNode().withNode2Online().withFailed(
+                "stop", 0)
                 .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\""));
     }
 

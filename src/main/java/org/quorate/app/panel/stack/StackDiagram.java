@@ -72,7 +72,8 @@ final class StackDiagram extends Pane {
         ground.pseudoClassStateChanged(SELECTED, selected);
         Kind kind = column.kind();
         place(Kinds.icon(kind, 20), x + INSET, 14);
-        Label name = place(ShortNames.in(new Label(column.node().name()), () -> names), x + INSET + 27, 8, width - 2 * INSET - 27, 18, "stack-name");
+        Label name = place(ShortNames.in(new Label(column.node().name()), () -> names), x + INSET + 27, 8, width - 2 * INSET - 27, 18,
+                "stack-name");
         leads(name, List.of(column.node().machine().orElse(column.node().element())));
         place(new Label(column.node().kind().term()), x + INSET + 27, 26, width - 2 * INSET - 27, 16, "stack-kind", kind.style());
         double y = DAEMONS - 14 - column.resources().size() * (SMALL + 6);

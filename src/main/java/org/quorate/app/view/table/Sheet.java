@@ -156,7 +156,8 @@ final class Sheet extends VBox {
             boolean committed = false;
             if (!edit.changed().isEmpty()) {
                 Design after = edit.table().design();
-                committed = !after.equals(context.session().design()) && commit(Edit.of(report.label(), _ -> after).assuming(edit.assumed()));
+                committed = !after.equals(context.session().design()) && commit(Edit.of(report.label(), _ -> after).assuming(edit
+                        .assumed()));
                 if (!committed) {
                     reload();
                 }
