@@ -29,9 +29,9 @@ steps:
     play: Feed A fails
     answer: runs web
     then: >
-      web runs {answer}, although all hosts and the array still have power. The service has a hidden dependency: it needs a component
-      that appears nowhere in the cluster configuration.
-  - solve: Find out why shop depends on feed A. Then make shop survive the loss of either feed.
+      web runs {answer}, although all hosts and the array still have power. The service has a hidden dependency: it needs the storage
+      switches, which appear nowhere in the cluster configuration.
+  - solve: Make shop survive the loss of either feed.
 
 goals: {changes: 2}
 lock: [array, data, shop, node1, node2, node3]

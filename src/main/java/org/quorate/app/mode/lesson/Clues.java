@@ -50,7 +50,8 @@ final class Clues {
         Clues clues = new Clues(prediction);
         List<Topic> topics = switch (asked.kind()) {
             case QUORATE, VOTES, NEEDED, GOES_ON -> List.of(clues.votes(), clues.power());
-            case FENCED, UNFENCEABLE -> List.of(clues.fencing(), clues.power(), clues.votes());
+            case FENCED -> List.of(clues.fencing(), clues.power(), clues.votes());
+            case UNFENCEABLE -> List.of(clues.fencing(), clues.power());
             case RUNS -> List.of(clues.placement(asked.resource()), clues.fencing(), clues.power(), clues.votes());
             case NOTICED -> List.of(clues.timeouts());
             case SETTLED -> List.of(clues.timeouts(), clues.fencing(), clues.power());
