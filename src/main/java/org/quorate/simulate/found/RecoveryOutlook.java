@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
@@ -84,8 +85,12 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         });
         List<String> down = found.fencing().stream().filter(found.survivors()::staysDown).map(PendingFencing::node).toList();
         List<String> disconnected = present.nodes().keySet().stream()
-                .filter(name -> found.isOnlineRemote(name) && !after.place(name).runs() && !after.place(name).stuck()).toList();
+                .filter(name -> found.isOnlineRemote(name) && stops(after.place(name))).toList();
         return new RecoveryOutlook(fenced, actions, stopped, blocked, waiting, lastStopped, down, disconnected);
+    }
+
+    private static boolean stops(@Nullable Placed placed) {
+        return placed != null && !placed.runs() && !placed.stuck();
     }
 
     private static boolean isPromoted(Placed placed) {
