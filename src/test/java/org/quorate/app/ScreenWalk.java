@@ -186,14 +186,18 @@ final class ScreenWalk {
             Frames.after(front::hide);
         } else if (read(() -> CutText.sheet(scene).isPresent())) {
             atBothSizes(() -> inspect(screen));
-            Frames.after(() -> Event.fireEvent(scene.getFocusOwner(),
-                    new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+            pressEscape();
             resize(Size.LAPTOP);
         } else {
             return false;
         }
         Frames.until(() -> CutText.frontmost(window.stage()) == window.stage() && CutText.sheet(scene).isEmpty());
         return true;
+    }
+
+    void pressEscape() {
+        Frames.after(() -> Event.fireEvent(window.stage().getScene().getFocusOwner(),
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
     }
 
     /// The window does not count the previews and forecasts of dialogs as work.

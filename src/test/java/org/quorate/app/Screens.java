@@ -215,8 +215,9 @@ final class Screens {
         walk.resize(Size.LAPTOP);
         for (Menu menu : window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus()) {
             requireDialog("menu-" + menu.getText().replace("_", ""), menu::show);
-            Frames.after(menu::hide);
         }
+        // The menu bar keeps the keyboard until then.
+        walk.pressEscape();
     }
 
     void whatIf() throws TimeoutException {
