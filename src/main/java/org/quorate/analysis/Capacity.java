@@ -174,15 +174,13 @@ public final class Capacity {
     ///
     /// @param allowed whether a virtual machine may run on a node
     public List<Primitive> homeless(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
-        return pack(empty(hosts), allowed);
+        return pack(hosts, allowed).homeless();
     }
 
     /// Returns the capacity that each node has left in the arrangement of [#homeless].
     public Map<Node, Map<String, Integer>> left(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
-        List<Free> free = empty(hosts);
-        pack(free, allowed);
         Map<Node, Map<String, Integer>> left = new LinkedHashMap<>();
-        free.forEach(host -> left.put(host.node, host.left));
+        pack(hosts, allowed).free().forEach(host -> left.put(host.node, host.left));
         return left;
     }
 
@@ -190,16 +188,33 @@ public final class Capacity {
         return hosts.stream().map(host -> new Free(host, new LinkedHashMap<>(offer(host)))).toList();
     }
 
-    private List<Primitive> pack(List<Free> free, BiPredicate<Primitive, Node> allowed) {
+    private record Packing(List<Free> free, List<Primitive> homeless) {}
+
+    /// A resource with few eligible nodes can lose its room to one that has others. The second attempt places such resources first.
+    private Packing pack(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
+        List<Free> free = empty(hosts);
         Map<String, Integer> whole = new LinkedHashMap<>();
         free.forEach(host -> host.left.forEach((name, amount) -> whole.merge(name, amount, Integer::sum)));
+        List<Need> order = orders.computeIfAbsent(whole, this::inOrder);
+        Packing bySize = pack(order, free, allowed);
+        if (bySize.homeless().isEmpty()) {
+            return bySize;
+        }
+        Map<Need, Long> choices = new IdentityHashMap<>();
+        order.forEach(need -> choices.put(need, hosts.stream().filter(host -> allowed.test(need.vm, host)).count()));
+        Comparator<Need> confinedFirst = Comparator.<Need>comparingInt(need -> -need.priority).thenComparing(choices::get);
+        Packing byChoice = pack(order.stream().sorted(confinedFirst).toList(), empty(hosts), allowed);
+        return byChoice.homeless().size() < bySize.homeless().size() ? byChoice : bySize;
+    }
+
+    private Packing pack(List<Need> order, List<Free> free, BiPredicate<Primitive, Node> allowed) {
         Set<ElementId> homeless = new HashSet<>();
-        for (Need need : orders.computeIfAbsent(whole, this::inOrder)) {
+        for (Need need : order) {
             if (!place(need, free, allowed)) {
                 homeless.add(need.vm.id());
             }
         }
-        return needs.get().stream().map(Need::vm).filter(vm -> homeless.contains(vm.id())).toList();
+        return new Packing(free, needs.get().stream().map(Need::vm).filter(vm -> homeless.contains(vm.id())).toList());
     }
 
     /// Returns the [#homeless] ones that have an eligible node, and those that are at least as hard to place as one of them. Which

@@ -44,6 +44,11 @@ class Cap01RoomAfterLossTest {
     }
 
     @Test
+    void aConfinedMachineGetsItsRoomFirst() {
+        RuleVerdict.of(rule, hosts(5, 16).confine("vm5", "node1")).findsNothing();
+    }
+
+    @Test
     void memoryOfMachinesWillDo() {
         Designs designs = Designs.cluster().hosts(2).opaque("vm1").opaque("vm2");
         List.of("host1", "host2").forEach(host -> designs.change(Host.class, host, each -> Components.with(each, "memory", Optional.of(65536))));
