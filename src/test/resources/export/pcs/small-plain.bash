@@ -104,6 +104,8 @@ prepare_offline() {
   <node id="1" uname="node1"/>
   <node id="2" uname="node2"/>
 </nodes>'
+    grep -q 'type="remote"' before.xml ||
+        echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2
 }
 
 # allow_missing_agents: repeats a command with --force if this computer lacks systemd or the agent.
@@ -137,6 +139,9 @@ restore_agents() {
             --xml-text "<primitive id=\"$id\" provider=\"$provider\" type=\"$type\"/>"
     done
 }
+
+[[ ${1-} != setup && ${1-} != build || $(pcs --version 2>/dev/null) == 0.11.* ]] ||
+    echo 'Warning: this script is for pcs 0.11. Export it again for the pcs of this computer.' >&2
 
 case ${1-} in
     setup | build | push) "$@" ;;

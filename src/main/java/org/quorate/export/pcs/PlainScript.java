@@ -54,6 +54,10 @@ final class PlainScript {
         new BuildText(parts(false), spelling, portChecks("require_port", false), replacesDefaults).write(text);
         checkFunctions();
         offlineFunctions();
+        text.line("");
+        text.line("[[ ${1-} != setup && ${1-} != build || $(pcs --version 2>/dev/null) == %s.* ]] ||".formatted(version.number()));
+        text.line(INDENTATION + "echo 'Warning: this script is for pcs %s. Export it again for the pcs of this computer.' >&2"
+                .formatted(version.number()));
         text.lines("""
 
                 case ${1-} in
@@ -96,8 +100,12 @@ final class PlainScript {
                 # prepare_offline: lets build use a CIB file on any computer. An empty CIB gets the cluster nodes.
                 prepare_offline() {
                     allow_missing_agents
-                    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s
-                }""".formatted(xml));
+                    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s""".formatted(xml));
+        if (parts(true).stream().anyMatch(Part::addsRemoteNodes)) {
+            text.line(INDENTATION + "grep -q 'type=\"remote\"' before.xml ||");
+            text.line(INDENTATION.repeat(2) + "echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2");
+        }
+        text.line("}");
         ScriptSnippet.functions(text, "pcs/missing-agents.bash");
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 
 /// The plain script: short enough to be read, and pcs builds what the CIB export says.
@@ -108,6 +110,19 @@ class PlainScriptTest {
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(outcome.error()).contains("Not installed here, so pcs cannot check it: ocf:acme:absent");
         assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    @Test
+    void warnsOfAnotherPcsAndOfTheRemoteNodesThatAFileLacks() throws IOException {
+        RealTool.require("pcs");
+        Design design = Designs.cluster().nodes(2).links(1).remote("far").design();
+        Design forOldPcs = design.withInfo(Components.with(design.info(), "pcs", Optional.of("0.10")));
+        Files.writeString(folder.resolve("empty.xml"), Comparison.withNodes(0));
+
+        Outcome outcome = new ScriptRun(folder, export(forOldPcs)).run(Map.of(), "build", "empty.xml");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(outcome.error()).contains("Warning: this script is for pcs 0.10.", "new.xml will lack the remote nodes");
     }
 
     @Test
