@@ -61,8 +61,10 @@ class ByKeyboardTest {
         window.dialogs().willChoose(script);
         window.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.E);
         Frames.until(() -> window.stage().getScene().getFocusOwner() == window.lookup("#script").query());
-        // Two buttons stand between Save and the script.
-        window.push(KeyCode.SHIFT, KeyCode.TAB).push(KeyCode.SHIFT, KeyCode.TAB).push(KeyCode.SHIFT, KeyCode.TAB);
+        // The second row has four controls, and is between Save and the script.
+        for (int stop = 0; stop < 5; stop++) {
+            window.push(KeyCode.SHIFT, KeyCode.TAB);
+        }
         assertThat(window.stage().getScene().getFocusOwner().getId()).isEqualTo("export-save");
         window.push(KeyCode.SPACE);
         Frames.until(() -> Files.exists(script));

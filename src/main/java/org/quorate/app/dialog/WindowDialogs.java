@@ -35,7 +35,6 @@ import javafx.stage.Stage;
 import javafx.stage.StageStyle;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
-import org.jspecify.annotations.Nullable;
 import org.quorate.app.widget.control.AltGraph;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.platform.OperatingSystem;
@@ -51,6 +50,8 @@ public final class WindowDialogs implements Dialogs {
 
     private final Stage owner;
     private final Themes themes;
+    /// Choosers open here while the design has no folder.
+    private Optional<Path> lastSavedIn = Optional.empty();
 
     public WindowDialogs(Stage owner, Themes themes) {
         this.owner = owner;
@@ -180,7 +181,7 @@ public final class WindowDialogs implements Dialogs {
     public Optional<Path> chooseFolder(String title, Optional<Path> folder) {
         DirectoryChooser chooser = new DirectoryChooser();
         chooser.setTitle(title);
-        folder.filter(Files::isDirectory).ifPresent(path -> chooser.setInitialDirectory(path.toFile()));
+        folder.or(() -> lastSavedIn).filter(Files::isDirectory).ifPresent(path -> chooser.setInitialDirectory(path.toFile()));
         return Optional.ofNullable(chooser.showDialog(owner)).map(File::toPath);
     }
 
@@ -188,8 +189,9 @@ public final class WindowDialogs implements Dialogs {
     public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
         FileChooser chooser = chooser(title, kinds, folder);
         chooser.setInitialFileName(name);
-        @Nullable File file = chooser.showSaveDialog(owner);
-        return Optional.ofNullable(file).map(File::toPath);
+        Optional<Path> file = Optional.ofNullable(chooser.showSaveDialog(owner)).map(File::toPath);
+        lastSavedIn = file.map(Path::getParent).or(() -> lastSavedIn);
+        return file;
     }
 
     private static Stream<Node> controls(Node node) {
@@ -201,11 +203,11 @@ public final class WindowDialogs implements Dialogs {
         return index == 0 ? ButtonData.OK_DONE : index == count - 1 ? ButtonData.CANCEL_CLOSE : ButtonData.OTHER;
     }
 
-    private static FileChooser chooser(String title, List<FileKind> kinds, Optional<Path> folder) {
+    private FileChooser chooser(String title, List<FileKind> kinds, Optional<Path> folder) {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(title);
         kinds.forEach(kind -> chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(kind.title(), kind.patterns())));
-        folder.filter(Files::isDirectory).ifPresent(path -> chooser.setInitialDirectory(path.toFile()));
+        folder.or(() -> lastSavedIn).filter(Files::isDirectory).ifPresent(path -> chooser.setInitialDirectory(path.toFile()));
         return chooser;
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.export.deployment.Deployment;
 import org.quorate.export.deployment.DeploymentExporter;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
 /// Holds the choices of the Export panel, and creates the export from them on any thread.
@@ -119,10 +120,9 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         if (isChangeScript()) {
             return "change" + format.fileEnding();
         }
-        if (!part.isEmpty()) {
-            return "selection" + format.fileEnding();
-        }
-        String name = design.topology().cluster().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-").replaceAll("^[.-]+|[.-]+$", "");
+        Optional<String> object = part.size() == 1 ? design.topology().find(part.getFirst()).map(Element::name) : Optional.empty();
+        String subject = part.isEmpty() ? design.topology().cluster().name() : object.orElse("selection");
+        String name = subject.replaceAll("[^\\p{L}\\p{N}._-]+", "-").replaceAll("^[.-]+|[.-]+$", "");
         return (name.isEmpty() ? "cluster" : name) + (format.isDeployment() ? "-deployment" : format.fileEnding());
     }
 }

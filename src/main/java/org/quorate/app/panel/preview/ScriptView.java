@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.TraversalDirection;
@@ -15,7 +16,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import org.fxmisc.richtext.CodeArea;
-import org.fxmisc.richtext.model.StyleSpansBuilder;
 import org.quorate.export.ExportResult;
 import org.quorate.model.ElementId;
 
@@ -83,12 +83,7 @@ public final class ScriptView extends CodeArea {
             int line = stays ? getCurrentParagraph() : firstLine;
             opening = firstLine;
             keepsPlace = true;
-            replaceText(result.text());
-            StyleSpansBuilder<Collection<String>> styles = new StyleSpansBuilder<>();
-            highlight.spans(result.text()).forEach(span -> styles.add(span.style().isEmpty() ? List.of() : List.of(span.style()), span.length()));
-            if (!result.text().isEmpty()) {
-                setStyleSpans(0, styles.create());
-            }
+            replace(StyledScript.of(result.text(), highlight));
             moveTo(Math.min(line, getParagraphs().size() - 1), 0);
             scroll(line - CONTEXT);
             styled = false;
@@ -135,7 +130,7 @@ public final class ScriptView extends CodeArea {
 
     private void style(ExportResult.Origin origin, Collection<String> style) {
         for (int line = origin.firstLine(); line <= origin.lastLine() && line <= getParagraphs().size(); line++) {
-            setParagraphStyle(line - 1, style);
+            setParagraphStyle(line - 1, Stream.concat(style.stream(), StyledScript.indentationStyle(getText(line - 1)).stream()).toList());
         }
     }
 

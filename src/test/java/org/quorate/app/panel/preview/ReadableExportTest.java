@@ -85,14 +85,16 @@ class ReadableExportTest {
 
     private void assertRoomForText() {
         Text sample = new Text("x".repeat(80));
-        sample.setFont(((Text) script().lookup(".paragraph-text .text")).getFont());
+        sample.setFont(((Text) window.from(script()).lookup(".paragraph-text .text")
+                .match(text -> !text.getStyleClass().contains("code-indent")).query()).getFont());
         List<TextFlow> lines = window.from(script()).lookup(".paragraph-text").queryAllAs(TextFlow.class).stream()
                 .filter(line -> line.getParent().isVisible()).toList();
         double lineHeight = lines.stream().mapToDouble(Region::getHeight).min().orElseThrow();
         double height = script().getHeight() - script().getInsets().getTop() - script().getInsets().getBottom();
         assertThat(height / lineHeight).as("lines").isGreaterThanOrEqualTo(20);
+        double margin = lines.stream().mapToDouble(line -> line.getInsets().getLeft()).min().orElseThrow();
         assertThat(lines).allSatisfy(line -> {
-            assertThat(line.getWidth() - line.getInsets().getLeft()).as("80 columns").isGreaterThanOrEqualTo(sample.getLayoutBounds()
+            assertThat(line.getWidth() - margin).as("80 columns").isGreaterThanOrEqualTo(sample.getLayoutBounds()
                     .getWidth());
             assertThat(inScene(line).getMaxX()).isLessThanOrEqualTo(inScene(script()).getMaxX());
         });
@@ -127,6 +129,8 @@ class ReadableExportTest {
             wrapped++;
         }
         assertThat(script().getParagraphLinesCount(wrapped)).isGreaterThan(1);
+        assertThat(window.from(script()).lookup(".paragraph-text.marked").queryAllAs(TextFlow.class)).as("wrapped rows stay indented")
+                .isNotEmpty().allMatch(line -> line.getInsets().getLeft() > 4 * 7);
         Path file = window.home().resolve("cluster.sh");
         window.dialogs().willChoose(file);
         window.fire("#export-save");

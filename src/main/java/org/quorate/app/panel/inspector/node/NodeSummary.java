@@ -35,6 +35,8 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// The content of a node's sections. Computing it runs the scheduler.
 ///
@@ -66,11 +68,19 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
                         : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + fencing(NodeFenceability.of(facts, own)) + "."
-                        : row.verdict().text(),
+                        : whyNotFenced(row),
                 effects(facts, WhatIf.of(facts), node),
                 FoundState.shown(facts).stream().flatMap(state -> state.entries().stream())
                         .filter(entry -> entry.kind().isAboutNodes() && entry.subjects().contains(node.name()))
                         .map(entry -> new FoundEntry(entry.kind(), List.of(node.name()), entry.detail())).toList());
+    }
+
+    private static String whyNotFenced(FencingMatrix.Row row) {
+        if (!(row instanceof FencingMatrix.WithHost guest) || guest.hosts().isEmpty()) {
+            return Sentence.capitalised(row.verdict().text()) + ".";
+        }
+        List<String> hosts = guest.hosts().stream().filter(host -> !host.verdict().isPossible()).map(host -> host.node().name()).toList();
+        return "Cannot be fenced while %s runs on a host that cannot be fenced: %s.".formatted(guest.vm(), Names.listed(hosts, 3));
     }
 
     private static String fencing(NodeFenceability answer) {
