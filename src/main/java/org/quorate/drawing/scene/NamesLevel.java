@@ -21,6 +21,7 @@ import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.layout.cables.CableLine;
 import org.quorate.layout.cables.CableRouter;
+import org.quorate.model.PowerFeed;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -44,6 +45,7 @@ final class NamesLevel {
 
     private final Arrangement arrangement;
     private final Topology topology;
+    private final boolean hasFeeds;
     private final Map<BoxId, Rect> enlarged = new HashMap<>();
     private final List<Placed> boxes;
     private final Function<Detail, Cards> cards;
@@ -55,6 +57,7 @@ final class NamesLevel {
         this.cards = cards;
         this.arrangement = arrangement;
         this.topology = topology;
+        hasFeeds = topology.all(PowerFeed.class).findAny().isPresent();
         List<Segment> segments = new ArrayList<>();
         for (CableLine line : cables) {
             if (line.kind() != CableLine.Kind.CABLE) {
@@ -131,6 +134,9 @@ final class NamesLevel {
             Set<Detail.Extra> extras = arrangement.labelsPorts()
                     ? EnumSet.of(Detail.Extra.PORT_NETWORKS, Detail.Extra.PORT_SWITCHES, Detail.Extra.FEEDS, Detail.Extra.SWITCH_ROWS)
                     : EnumSet.of(Detail.Extra.SWITCH_ROWS);
+            if (hasFeeds) {
+                extras.add(Detail.Extra.FEEDS);
+            }
             extras.removeIf(extra -> zoom < extrasFrom.getOrDefault(extra, 0.0));
             extras.addAll(form.extras());
             return Detail.names(extras);

@@ -117,10 +117,10 @@ public final class StandingsReading {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
             if (whole && !told) {
-                Standing standing = death.cause().map(cause -> lost(death.part(), cause)).orElse(new Standing(State.DEAD, "failed"));
+                Standing standing = death.cause().map(cause -> lost(death.part(), cause, now)).orElse(new Standing(State.DEAD, "failed"));
                 put(death.part().element(), standing);
                 arrangement.find(NetworkBoxes.inList(death.part().element())).ifPresent(listed -> states.put(listed.id(), standing));
-            } else if (!whole && death.cause().isEmpty()) {
+            } else if (!whole && death.cause().isEmpty() && !isDown(death.part().element(), now)) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
                         .ifPresent(placed -> states.put(placed.id(), new Standing(State.DEGRADED, death.part().aspect() == Part.Aspect.CABLE ? "cable cut"
                                 : death.part().suffix().replace("/", "") + " failed")));
@@ -128,7 +128,17 @@ public final class StandingsReading {
         }
     }
 
-    private Standing lost(Part part, Part cause) {
+    private static boolean isDown(ElementId element, Outcome now) {
+        return now.dead().stream().anyMatch(death -> death.part().equals(Part.of(element)));
+    }
+
+    private Standing lost(Part part, Part cause, Outcome now) {
+        if (cause.aspect() == Part.Aspect.SUPPLY && cause.element().equals(part.element())) {
+            List<Part> sources = now.dead().stream()
+                    .filter(death -> death.part().aspect() == Part.Aspect.SUPPLY && death.part().element().equals(part.element()))
+                    .flatMap(death -> death.cause().stream()).distinct().toList();
+            return new Standing(State.DEAD, sources.size() == 1 ? "no power from " + name(sources.getFirst()) : "no power", "no power");
+        }
         return facts.topology().find(part.element(), Pdu.class).isPresent() ? new Standing(State.DEAD, "no power")
                 : new Standing(State.DEAD, "down with " + name(cause), "down");
     }

@@ -46,6 +46,7 @@ import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.lesson.Lessons;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -170,6 +171,24 @@ class StandingsTest {
         assertThat(says(waiting, inside.instance())).isEqualTo("DEAD down with " + guest);
         assertThat(waiting.of(arrangement.show(facts.resources().find(moved.instance()).orElseThrow().id()).orElseThrow().id()))
                 .contains(new Standing(Standing.State.DEAD, "down with node3", "down"));
+    }
+
+    @Test
+    void aHostWithoutPowerSaysSo() throws UnclearEventException {
+        assertThat(says(at(ScenarioRun.play(whatIf, List.of(List.of("pdu-a1", "pdu-a2"))), 0), "host:node1")).isEqualTo("DEAD no power");
+        assertThat(says(at(ScenarioRun.play(whatIf, List.of(List.of("pdu-a1", "node1/psu2"))), 0), "host:node1"))
+                .isEqualTo("DEAD no power from pdu-a1");
+    }
+
+    @Test
+    void aHostKeepsItsFeedLettersBelowTheDetailedLevel() throws Exception {
+        Design hall = Lessons.named("7").orElseThrow().start();
+        Facts known = Facts.of(hall.topology());
+        Arrangement arranged = Packing.arrange(Containment.of(hall, known, Placement.estimate(known)), hall.diagram());
+        Drawing drawing = new Drawing(new Scene(hall, known, arranged, List.of()), FONTS, new Prospect(Standings.NONE, Optional.empty()));
+        Group host = drawing.group(arranged.show(ElementId.of("node1")).orElseThrow(), View.at(0.65));
+        assertThat(host.shapes()).filteredOn(Shape.Text.class::isInstance)
+                .extracting(shape -> ((Shape.Text) shape).text()).contains("A", "B");
     }
 
     @Test
