@@ -3,6 +3,7 @@ package org.quorate.app.mode.lesson;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.lesson.Step;
@@ -22,6 +23,17 @@ final class CluePane extends ScrollPane {
         getStyleClass().add("lesson-clues");
         getStylesheets().add(LessonPanel.sheet());
         setFitToWidth(true);
+    }
+
+    /// Returns a pane in large type, without the reading, which has had its own slide. Empty if the question needs no settings.
+    static Optional<Region> presented(List<Clues.Topic> clues) {
+        if (clues.isEmpty()) {
+            return Optional.empty();
+        }
+        CluePane pane = new CluePane(clues, Optional.empty());
+        pane.setId("present-clues");
+        pane.getStyleClass().add("presented");
+        return Optional.of(pane);
     }
 
     private static VBox section(String heading, List<String> lines) {

@@ -80,6 +80,7 @@ public final class LessonMode implements Mode {
         private final QuestionPlayback enactment;
         private final Path file;
         private Attempt kept;
+        private Optional<Region> presentedClues = Optional.empty();
         private int arranged = -1;
         private boolean uncovered;
         private boolean solved;
@@ -136,7 +137,7 @@ public final class LessonMode implements Mode {
 
     @Override
     public Optional<Playback> playback() {
-        return lesson.map(open -> new LessonPlayback(open.course, open.enactment.timeline()));
+        return lesson.map(open -> new LessonPlayback(open.course, open.enactment.timeline(), open.presentedClues));
     }
 
     /// What the status bar says in the place of its verdicts on the design.
@@ -299,6 +300,7 @@ public final class LessonMode implements Mode {
 
     private void arrange(Opening open) {
         window.frame().setRight(null);
+        open.presentedClues = open.course.posed().flatMap(posed -> CluePane.presented(posed.clues()));
         switch (open.course.step()) {
             case Step.Read _ -> {
                 open.enactment.rest();

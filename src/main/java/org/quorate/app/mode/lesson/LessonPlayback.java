@@ -2,6 +2,8 @@ package org.quorate.app.mode.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.layout.Region;
 import org.quorate.app.mode.Caption;
 import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.timeline.TimelineBar;
@@ -10,7 +12,7 @@ import org.quorate.lesson.Step;
 import org.quorate.text.Markdown;
 
 /// A lesson in a presentation. Stepping forward answers a question, plays what follows, and goes on to the lesson's next step.
-record LessonPlayback(Course course, TimelineBar timeline) implements Playback {
+record LessonPlayback(Course course, TimelineBar timeline, Optional<Region> aside) implements Playback {
 
     @Override
     public Caption caption() {

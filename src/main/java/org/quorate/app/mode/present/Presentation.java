@@ -71,7 +71,8 @@ public final class Presentation {
             Supplier<List<Finding>> findings) {}
 
     /// The nodes of a running presentation, and what it restores.
-    private record Screen(PresentLayers layers, DiagramSurface diagram, CaptionBar bar, PresentButtons buttons, DesignView view,
+    private record Screen(PresentLayers layers, BorderPane page, DiagramSurface diagram, CaptionBar bar, PresentButtons buttons,
+            DesignView view,
             boolean wasWhatIf) {}
 
     public Presentation(DesignSession session, Selection selection, Tasks tasks, Actions actions, Host host) {
@@ -165,7 +166,7 @@ public final class Presentation {
         diagram.layoutBoundsProperty().subscribe(this::refreshSoon);
         diagram.setOnMouseClicked(this::clicked);
         restoreZoom = host.canvas().model().rememberView();
-        screen = new Screen(layers, diagram, bar, buttons, host.views().shown(), host.whatIf().isOn());
+        screen = new Screen(layers, page, diagram, bar, buttons, host.views().shown(), host.whatIf().isOn());
         // The stage sees a key before the scene, where the modes wait for the same ones.
         host.stage().addEventFilter(KeyEvent.KEY_PRESSED, pressed);
         host.stage().addEventFilter(KeyEvent.KEY_TYPED, typed);
@@ -277,6 +278,7 @@ public final class Presentation {
             return;
         }
         now.buttons().refresh(playback());
+        now.page().setRight(playback().flatMap(Playback::aside).orElse(null));
         ExportOptions.Look look = ExportOptions.Look.PRINT.withOverlay(host.canvas().model().overlay(), host.findings().get())
                 .withView(host.views().shown().picture());
         PresentedPicture.Request request = new PresentedPicture.Request(session.design(), session.facts(),

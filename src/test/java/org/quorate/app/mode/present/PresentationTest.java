@@ -243,9 +243,11 @@ class PresentationTest {
     void aLessonIsReadAndAnswered() throws Exception {
         new LessonRoom(window).open("05-two-nodes-two-triggers");
         presentOnAProjector();
+        assertThat(window.labels("#present-clues .label")).isEmpty();
 
         press(KeyCode.PAGE_DOWN);
         assertThat(caption()).contains("?", "[1] ");
+        assertThat(window.labels("#present-clues .label")).contains("Votes", "two_node=1");
         press(KeyCode.DIGIT1);
         assertThat(caption()).contains("Press Enter to answer");
         press(KeyCode.ENTER);
