@@ -28,8 +28,8 @@ steps:
     answer: unfenceable
     then: "{answer}. Pacemaker selects a fence device by its target, not by its name. That is the first mistake."
   - solve: >
-      Find and fix the ten mistakes. Keep all nodes and services in use. The Outline panel lists every object. When nothing is selected,
-      the inspector shows the cluster options.
+      Find and fix the ten mistakes. Keep all nodes in their roles. The services must survive a crash of shop4, and a split in half. The
+      Outline panel lists every object. When nothing is selected, the inspector shows the cluster options.
 
 goals:
   gone: [QUO-19, QUO-22, NET-04, NET-08, FEN-09, FEN-11, FEN-21, REM-01, REM-06, REM-19]

@@ -31,7 +31,7 @@ steps:
     then: >
       web runs {answer}, although all hosts and the array still have power. The service has a hidden dependency: it needs the storage
       switches, which appear nowhere in the cluster configuration.
-  - solve: Make shop survive the loss of either feed.
+  - solve: Make shop survive the loss of either feed, or of either storage switch.
 
 goals: {changes: 2}
 lock: [array, data, shop, node1, node2, node3]

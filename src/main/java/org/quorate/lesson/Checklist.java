@@ -7,25 +7,31 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.finding.FindingId;
 import org.quorate.model.Scenario;
+import org.quorate.text.Sentence;
 
-/// The goals of a lesson as a learner reads them: faults by what is wrong, and mistakes that are to be found counted and not named.
+/// The goals of a lesson as a learner reads them: each states what is required. Mistakes that are to be found are only counted.
 public final class Checklist {
 
     private Checklist() {
     }
 
+    /// @param text     what the design has to be like; never what is wrong with it, which an edit can make untrue
     /// @param instead  how it is, where it is not met; may be empty
     /// @param scenario what has to be played to see it
-    /// @param required the goal that it misses, without its scenario; empty if `text` is true as it stands
-    public record Item(boolean isMet, String text, String instead, Optional<Scenario> scenario, Optional<String> required) {
+    /// @param required the text without its scenario
+    public record Item(boolean isMet, String text, String instead, Optional<Scenario> scenario, String required) {
 
-        private static Item ofFact(boolean isMet, String text, String instead) {
-            return new Item(isMet, text, instead, Optional.empty(), Optional.empty());
+        private static Item of(boolean isMet, String text, String instead) {
+            return new Item(isMet, text, isMet ? "" : instead, Optional.empty(), text);
         }
 
         /// Returns words that cannot be mistaken for a fact about the design, also without a label such as "not met".
         public String heading() {
-            return required.map("Required: "::concat).orElse(text);
+            if (!isMet) {
+                return "Required: " + required;
+            }
+            // a scenario may begin with the name of a node
+            return scenario.isPresent() ? text : Sentence.capitalised(text);
         }
 
         /// Returns how it is instead, and in which scenario. May be empty.
@@ -40,35 +46,30 @@ public final class Checklist {
                 .filter(goal -> lesson.areMistakesSought() && goal.rule().filter(lesson.goals().gone()::contains).isPresent()).toList();
         List<Goal> mended = sought.stream().filter(Goal::isMet).toList();
         if (sought.size() == 1) {
-            String state = mended.isEmpty() ? "not fixed" : "fixed";
-            items.add(Item.ofFact(!mended.isEmpty(), "the fault in the starting design is " + state, ""));
+            items.add(Item.of(!mended.isEmpty(), "the fault in the starting design is fixed", ""));
         } else if (!sought.isEmpty()) {
-            items.add(Item.ofFact(mended.size() == sought.size(), "%d of %d mistakes fixed".formatted(mended.size(), sought.size()), ""));
-            mended.forEach(goal -> items.add(item(lesson, score, goal)));
+            items.add(Item.of(mended.size() == sought.size(), "all %d mistakes are fixed".formatted(sought.size()),
+                    "%d of %d fixed".formatted(mended.size(), sought.size())));
+            mended.forEach(goal -> items.add(Item.of(true, "this mistake is fixed: " + goal.fault().orElse(goal.explained()), "")));
         }
         sought.stream().filter(goal -> goal.causes().stream().noneMatch(Goal.Cause::isHidden)).flatMap(goal -> goal.actual().stream())
-                .forEach(actual -> items.add(Item.ofFact(false, "mistake found, but not fixed", actual)));
+                .forEach(actual -> items.add(Item.of(false, "the mistake that you found is fixed", actual)));
         score.goals().stream().filter(goal -> !sought.contains(goal)).filter(goal -> !goal.isMet() || !goal.isGuard())
                 .forEach(goal -> items.add(item(lesson, score, goal)));
         return items;
     }
 
     private static Item item(Lesson lesson, Score score, Goal goal) {
-        if (goal.fault().isPresent()) {
-            String fault = goal.fault().get();
-            return Item.ofFact(goal.isMet(), (goal.isMet() ? "fixed: " : "to fix: ") + fault,
-                    goal.actual().filter(_ -> goal.causes().size() != 1 || !goal.causes().getFirst().isFault()).orElse(""));
+        if (goal.rule().isPresent()) {
+            String article = lesson.goals().found().contains(goal.rule().get()) ? "the" : "no";
+            String text = goal.title().map(title -> "the design has %s finding “%s”".formatted(article, title)).orElse(goal.text());
+            return Item.of(goal.isMet(), text, goal.actual().orElse(""));
         }
-        boolean wanted = goal.rule().filter(lesson.goals().found()::contains).isPresent();
-        String text =
-                goal.title().map(title -> "the finding “%s” is %s".formatted(title, wanted ? "reported" : "not reported"))
-                        .orElse(goal.text());
         // the findings that make a design unclean are mostly those that other goals are about
         Set<FindingId> listed = score.goals().stream().filter(other -> other.rule().isPresent()).flatMap(other -> other.causes().stream())
                 .map(Goal.Cause::finding).collect(Collectors.toSet());
         boolean isToldElsewhere =
                 !goal.causes().isEmpty() && goal.causes().stream().allMatch(cause -> cause.isHidden() || listed.contains(cause.finding()));
-        Optional<String> required = Optional.of(goal.scenario().isPresent() ? goal.expected() : text).filter(_ -> !goal.isMet());
-        return new Item(goal.isMet(), text, isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario(), required);
+        return new Item(goal.isMet(), goal.text(), isToldElsewhere ? "" : goal.actual().orElse(""), goal.scenario(), goal.expected());
     }
 }

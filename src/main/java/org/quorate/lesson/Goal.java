@@ -24,9 +24,8 @@ public record Goal(String text, Optional<String> actual, Optional<String> rule, 
 
     /// A finding that keeps a goal open.
     ///
-    /// @param isFault  whether it is the one that the goal names as its fault
     /// @param isHidden whether the learner has yet to find it
-    public record Cause(FindingId finding, boolean isFault, boolean isHidden) {
+    public record Cause(FindingId finding, boolean isHidden) {
     }
 
     public Goal {

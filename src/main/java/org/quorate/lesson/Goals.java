@@ -15,6 +15,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
+import org.quorate.text.Count;
 
 /// What a design has to be like, beside what scenarios expect.
 ///
@@ -37,6 +38,12 @@ public record Goals(List<String> gone, List<String> found, Severity clean, Map<K
     /// What [#clean] asks for, as a goal.
     public String cleanly() {
         return "the design has no " + clean.word();
+    }
+
+    /// Returns the sentences that follow the text of a task, so that no author has to repeat them.
+    public String conditions() {
+        String limit = changes.map(most -> " You may make at most %s.".formatted(Count.of(most, "change"))).orElse("");
+        return "The design must have no %s.%s".formatted(clean.word(), limit);
     }
 
     /// Some of a kind.

@@ -162,9 +162,7 @@ public final class Judge {
                 findings.stream().filter(finding -> finding.severity().compareTo(lesson.goals().clean()) <= 0).toList(), checked, changed));
         lesson.goals().gone().forEach(rule -> {
             List<Finding> found = findings.stream().filter(finding -> keepsOpen(finding, rule)).toList();
-            // a fault that remains is shown with its present numbers
-            Optional<Finding> fault = found.stream().filter(finding -> finding.rule().equals(rule) && isFault(finding)).findFirst()
-                    .or(() -> Optional.ofNullable(planted.get(rule)));
+            Optional<Finding> fault = Optional.ofNullable(planted.get(rule));
             goals.add(without(rule + " is fixed", found, checked, changed).of(rule, fault.map(Judge::message)));
         });
         lesson.goals().found().forEach(rule -> goals.add(
@@ -214,7 +212,7 @@ public final class Judge {
             // a learner who has touched a mistake has found it, and is told why it is still one
             boolean isHidden = lesson.areMistakesSought() && planted.containsKey(finding.rule())
                     && !(lesson.goals().gone().contains(finding.rule()) && isTouched(finding, checked.design(), changed));
-            causes.add(new Goal.Cause(finding.id(), isFault(finding), isHidden));
+            causes.add(new Goal.Cause(finding.id(), isHidden));
             told.add(isHidden ? UNFOUND : finding.rule() + " " + message(finding));
             consequences.add(isHidden ? Consequence.ofHiddenFinding(harm(finding.rule()))
                     : Consequence.ofFinding(finding, checker.rules().page(finding.rule()), !planted.containsKey(finding.rule()), checked
@@ -222,10 +220,6 @@ public final class Judge {
         }
         Goal goal = Goal.of(text, findings.isEmpty(), Names.first(List.copyOf(told), MOST_NAMES)).causedBy(causes);
         return consequences.stream().min(Comparator.comparing(Consequence::rank)).map(goal::risking).orElse(goal);
-    }
-
-    private boolean isFault(Finding finding) {
-        return Optional.ofNullable(planted.get(finding.rule())).filter(first -> first.id().equals(finding.id())).isPresent();
     }
 
     /// Whether the finding is new, or the learner has changed the object or the cluster option that it concerns.

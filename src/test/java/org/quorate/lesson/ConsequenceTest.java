@@ -51,7 +51,7 @@ class ConsequenceTest {
             Score score = judge.score(design);
             assertThat(score.consequence().orElseThrow()).doesNotContain(score.missed().stream().map(Goal::text).toList());
             assertThat(Checklist.of(lesson, score)).filteredOn(item -> !item.isMet()).extracting(Checklist.Item::heading)
-                    .allMatch(heading -> heading.matches("(Required: |to fix: ).*|.*not fixed|\\d+ of \\d+ mistakes fixed"));
+                    .allMatch(heading -> heading.startsWith("Required: "));
         }
         assertThat(judge.score(changed(folder, LessonFolder.SOLUTION, FENCING, "stonith-enabled: \"false\"")).consequence().orElseThrow())
                 .matches("without fencing, .+ can run twice");
@@ -77,6 +77,15 @@ class ConsequenceTest {
         LessonFolder folder = Lessons.named(number).orElseThrow();
         Score score = new Judge(folder.lesson(), folder.start()).score(changed(folder, "start.yaml", text, other));
         assertThat(score.consequence().orElseThrow()).contains(expected);
+    }
+
+    @Test
+    void aFaultThatHasMovedIsNamedWhereItIsNow() throws Exception {
+        LessonFolder folder = Lessons.named("7").orElseThrow();
+        Design moved = changed(folder, "start.yaml", "supplies: [{source: feed-b}]", "supplies: [{source: feed-a}]");
+        Score score = new Judge(folder.lesson(), folder.start()).score(moved);
+        assertThat(score.consequence().orElseThrow()).startsWith("if feed-a fails, web stays stopped");
+        assertThat(Checklist.of(folder.lesson(), score).toString()).contains("feed-a fails").doesNotContain("feed-b fails");
     }
 
     @Test

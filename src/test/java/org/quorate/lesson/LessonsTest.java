@@ -222,8 +222,8 @@ class LessonsTest {
     void mistakesAreCountedAndNamedOnceTheyAreMended() throws IOException, UnusableFileException {
         LessonFolder review = Lessons.named("13").orElseThrow();
         List<Checklist.Item> items = Checklist.of(review.lesson(), changed(review, "shop04", "shop4"));
-        assertThat(items.getFirst().text()).isEqualTo("1 of 10 mistakes fixed");
-        assertThat(items.get(1).text()).startsWith("fixed: ").contains("fence-shop4", "shop04");
+        assertThat(items.getFirst().instead()).isEqualTo("1 of 10 fixed");
+        assertThat(items.get(1).text()).startsWith("this mistake is fixed: ").contains("fence-shop4", "shop04");
         assertThat(items.get(2).text()).isEqualTo("the design has no error");
         assertThat(items.toString()).doesNotContain("QUO-", "NET-");
     }

@@ -40,6 +40,8 @@ record LearnText(PrintStream out) implements LearnReport {
                 case Step.Solve solve -> paragraph("Task: ", solve.text());
             }
         }
+        String locked = lesson.lock().isEmpty() ? "" : " Do not change %s.".formatted(String.join(", ", lesson.lock()));
+        paragraph("", lesson.goals().conditions() + locked);
         out.println();
         line("quorate learn %s -o mine.yaml   writes the starting design".formatted(folder.argument()));
         line("quorate learn %s mine.yaml      checks your design against the goals".formatted(folder.argument()));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Bounds;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Group;
@@ -63,6 +64,8 @@ final class LessonPanel extends BorderPane {
     private final ScrollPane scroll = new ScrollPane(steps);
     /// the buttons of the present step, which never scroll out of view
     private final FlowPane buttons = new FlowPane();
+    /// A row above those buttons, for the one that ends the lesson. An edit can solve the task just before a click on Check.
+    private final FlowPane exit = new FlowPane();
     /// steps that are done and read again, by their numbers
     private final Set<Integer> unfolded = new HashSet<>();
     /// the part of the present step that is kept in view; empty while the learner reads an earlier step
@@ -106,7 +109,9 @@ final class LessonPanel extends BorderPane {
         setTop(new VBox(head, bar));
         setCenter(scroll);
         buttons.getStyleClass().addAll("lesson-buttons", "lesson-step-buttons");
-        setBottom(new VBox(buttons, foot()));
+        exit.getStyleClass().add("lesson-exit");
+        exit.managedProperty().bind(Bindings.isNotEmpty(exit.getChildren()));
+        setBottom(new VBox(exit, buttons, foot()));
         steps.heightProperty().subscribe(() -> Platform.runLater(this::scrollToPresent));
         scroll.heightProperty().subscribe(() -> Platform.runLater(this::scrollToPresent));
         sceneProperty().subscribe(scene -> {
@@ -151,7 +156,7 @@ final class LessonPanel extends BorderPane {
     /// What had the focus has it again, if it is still there.
     private void show() {
         Node owner = getScene() == null ? null : getScene().getFocusOwner();
-        boolean within = WindowFrame.isWithin(owner, steps) || WindowFrame.isWithin(owner, buttons);
+        boolean within = WindowFrame.isWithin(owner, steps) || WindowFrame.isWithin(owner, buttons) || WindowFrame.isWithin(owner, exit);
         boolean hinted = !course.isSolved() && steps.lookupAll(".lesson-hint").size() < course.hints().size();
         fill();
         Node card = steps.getChildren().get(course.attempt().step());
@@ -187,6 +192,7 @@ final class LessonPanel extends BorderPane {
         bar.getChildren().clear();
         steps.getChildren().clear();
         buttons.getChildren().clear();
+        exit.getChildren().clear();
         int present = course.attempt().step();
         where.setText("%s · step %d of %d".formatted(place, present + 1, lesson.steps().size()));
         for (int i = 0; i < lesson.steps().size(); i++) {
@@ -349,8 +355,10 @@ final class LessonPanel extends BorderPane {
         }
         course.score().ifPresent(score -> addGoals(card, score));
         course.pending().dim(card.getChildren().getFirst());
-        buttons.getChildren().addAll(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()),
-                button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution()));
+        exit.getChildren().add(first("lesson-following", onwards, "mdi2a-arrow-right", requests.next()));
+        Button check = button("lesson-check", "Check", "mdi2c-check", requests.check());
+        check.setDisable(true);
+        buttons.getChildren().addAll(check, button("lesson-solution", "Compare with solution", "mdi2c-compare", requests.solution()));
     }
 
     private void addGoals(VBox card, Score score) {
@@ -365,14 +373,13 @@ final class LessonPanel extends BorderPane {
                 .ifPresent(consequence -> say(card, "Not solved: %s.".formatted(consequence), "strong", "lesson-wrong", "lesson-verdict"));
         if (course.score().isEmpty()) {
             say(card, "Edit the design on the canvas or in the inspector, then click Check.", "muted");
+            say(card, course.lesson().goals().conditions(), "muted");
         }
         // constraints have no box on the canvas
         List<String> words = List.of(solve.text().split("[.,:;?!]*(\\s+|$)"));
         course.material().start().topology().all(Constraint.class).filter(each -> words.contains(each.name())).forEach(each -> card
                 .getChildren()
                 .add(button("lesson-show", "Show " + each.name(), "mdi2m-magnify", () -> requests.inspect().accept(each.id()))));
-        course.lesson().goals().changes().filter(_ -> course.score().isEmpty())
-                .ifPresent(most -> say(card, "You may make at most %s.".formatted(Count.of(most, "change")), "muted"));
         if (!course.lesson().lock().isEmpty()) {
             card.getChildren().add(line(Icons.of("mdi2l-lock-outline"),
                     Labels.wrapped("Locked (do not change): " + String.join(", ", course.lesson().lock()), "muted")));

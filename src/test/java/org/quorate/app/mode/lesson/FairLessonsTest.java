@@ -114,6 +114,7 @@ class FairLessonsTest {
         window.settle();
         window.run(Command.WHAT_IF_MODE);
         Design solution = folder.solution();
+        Bounds check = onScreen("#lesson-check");
 
         window.commit(Edit.of("Repair", design -> design.withTopology(solution.topology())));
 
@@ -121,6 +122,7 @@ class FairLessonsTest {
         TimelineBar timeline = window.lookup("#timeline").queryAs(TimelineBar.class);
         Frames.until(() -> timeline.hasSteps() && (timeline.isPlaying() || timeline.isAtEnd()));
         assertInView("#lesson-edit", "#lesson-following", "#lesson-step .lesson-heading");
+        assertThat(onScreen("#lesson-following").intersects(check)).as("a late click on Check leaves the lesson").isFalse();
         assertThat(room.said()).anyMatch(text -> text.startsWith("Solved. If host remote1 fails, render is down for about"));
         window.fire("#timeline-last");
         assertThat(timeline.presentStep()).contains("render", "remote2");
@@ -131,6 +133,11 @@ class FairLessonsTest {
         assertThat(window.actions().get(Command.UNDO).enabledProperty().get()).isTrue();
         window.fire("#lesson-replay");
         assertInView("#timeline");
+    }
+
+    private Bounds onScreen(String query) {
+        Node node = window.lookup(query).query();
+        return node.localToScene(node.getLayoutBounds());
     }
 
     private void assertInView(String... queries) throws Exception {

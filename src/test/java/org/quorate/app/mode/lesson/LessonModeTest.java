@@ -139,7 +139,7 @@ class LessonModeTest {
         assertThat(works(window, Command.NEXT_PROBLEM)).isFalse();
         window.run(Command.CHECK);
         window.settle();
-        assertThat(room.said()).contains("the fault in the starting design is not fixed").noneMatch(text -> text.contains("DOM-01"));
+        assertThat(room.said()).contains("Required: the fault in the starting design is fixed").noneMatch(text -> text.contains("DOM-01"));
         window.run(Command.NEW_EMPTY);
         window.settle();
         assertThat(window.dialogs().asked()).as("a lesson keeps itself").isEmpty();
