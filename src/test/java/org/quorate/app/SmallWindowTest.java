@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.action.Command;
 import org.quorate.app.legibility.CutText;
 import org.quorate.app.view.cluster.ClusterView;
@@ -127,18 +128,39 @@ class SmallWindowTest {
         Node lanes = window.lookup("#timeline-lanes").query();
 
         assertThat(lanes.isVisible()).isFalse();
-        assertThat(window.lookup("#timeline").query().getLayoutBounds().getHeight()).isLessThan(60);
+        assertThat(window.lookup("#timeline").query().getLayoutBounds().getHeight()).isLessThan(50);
         assertThat(window.labels("#consequences .instance-name")).contains("mysql");
 
         window.run(Command.VIEW_CLUSTER);
         Frames.until(() -> !window.lookup("#cluster-view").queryAs(ClusterView.class).model().isBusy());
         Frames.pass();
         assertClusterNodesAreInView(window);
+        assertThat(window.lookup("#sizing").query().getLayoutBounds().getHeight()).isLessThan(50);
+        Node legend = window.lookup("#legend-more").query().getParent();
+        double folded = legend.getLayoutBounds().getHeight();
+        assertThat(folded).as("two rows").isLessThan(60);
+        window.fire("#legend-more");
+        Frames.pass();
+        assertThat(legend.getLayoutBounds().getHeight()).isGreaterThan(folded);
+        window.fire("#legend-more");
 
         window.fire("#timeline-fold");
         Frames.pass();
         assertThat(lanes.isVisible()).isTrue();
         assertClusterNodesAreInView(window);
+        window.run(Command.WHAT_IF_MODE);
+    }
+
+    @Test
+    void fitKeepsTheRowLabelsInViewWithTheClusterNodes(TestWindow window) throws Exception {
+        window.open(Designs.cluster().nodes(8).fenceEach().design());
+        window.run(Command.WHAT_IF_MODE);
+        window.run(Command.VIEW_CLUSTER);
+        window.settle();
+        Frames.pass();
+
+        assertClusterNodesAreInView(window);
+        assertThat(window.lookup("#cluster-view").queryAs(ClusterView.class).lens().viewport().left()).isNotPositive();
         window.run(Command.WHAT_IF_MODE);
     }
 

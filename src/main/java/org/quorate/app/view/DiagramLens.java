@@ -14,6 +14,8 @@ public final class DiagramLens implements Lens {
     public static final double MARGIN = 12;
     /// Fit keeps the smallest text at this size, in pixels.
     private static final double LEAST_TEXT = 10;
+    /// The same, if only that keeps the row labels in view together with the first landmark.
+    private static final double LEAST_TEXT_WITH_LABELS = 9;
     private static final double LEAST_ZOOM = 0.2;
 
     private final Runnable changed;
@@ -87,12 +89,21 @@ public final class DiagramLens implements Lens {
     private Viewport fittingWhole(Viewport viewport, Rect all) {
         Viewport fitted = fitting(viewport, all);
         if (!landmarks.isEmpty()) {
-            fitted = fitted.centred(landmarks.getFirst().centerX(), landmarks.getFirst().centerY());
+            fitted = around(landmarks.getFirst(), fitted);
         }
         for (Rect area : landmarks.reversed()) {
             fitted = fitted.revealing(area);
         }
         return limited(fitted);
+    }
+
+    /// Shows a landmark together with the row labels at the left edge, or else in the middle.
+    private Viewport around(Rect landmark, Viewport fitted) {
+        double zoom = Math.min(fitted.zoom(), (fitted.width() - MARGIN) / (landmark.right() - content.x()));
+        if (zoom < LEAST_TEXT_WITH_LABELS / LaidOut.SMALLEST_TEXT) {
+            return fitted.centred(landmark.centerX(), landmark.centerY());
+        }
+        return new Viewport(zoom, content.x(), landmark.centerY() - fitted.height() / 2 / zoom, fitted.width(), fitted.height());
     }
 
     private Viewport fitting(Viewport viewport, Rect area) {

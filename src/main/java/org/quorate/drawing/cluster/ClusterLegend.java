@@ -42,6 +42,7 @@ final class ClusterLegend {
     }
 
     Group draw() {
+        states();
         rows.entry("Corosync links", SAMPLE, (sketch, x, y) -> {
             sketch.add(Shape.Line.solid(x, y - 3, x + SAMPLE, y - 3, Token.NET_BLUE, 2));
             sketch.add(new Shape.Line(x, y + 3, x + SAMPLE, y + 3, LinkLines.SECOND, 2, LinkLines.DASH, 0));
@@ -51,12 +52,6 @@ final class ClusterLegend {
         rows.entry(QuorumState.of(diagram.facts()).isAssumed() ? "Votes (assumed)" : "Votes", NodeSigns.CHIP,
                 (sketch, x, y) -> NodeSigns.votes(sketch, x + NodeSigns.CHIP, y - 8, "1", Token.MEMBER));
         fencing();
-        of(Node.Kind.GUEST).map(box -> box.first().activity()).filter(each -> each != NodeActivity.NORMAL && each != NodeActivity.LEFT)
-                .distinct().sorted().forEach(each -> rows.entry(each.label(), NodeSigns.icon(each), NodeSigns.ink(each)));
-        if (diagram.boxes().anyMatch(NodeBox::isOutline)) {
-            rows.entry(NodeActivity.LEFT.label(), SAMPLE,
-                    (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
-        }
         for (int i = 0; i < diagram.partitions().size(); i++) {
             PartitionOutcome partition = diagram.partitions().get(i);
             rows.entry(PartitionFrames.description(i, partition), SAMPLE,
@@ -67,6 +62,20 @@ final class ClusterLegend {
             rows.entry("State: " + StartState.of(diagram.facts()).caption(), Icon.INFO, Token.MUTED);
         }
         return rows.group();
+    }
+
+    /// These come first, because a window may show only the first rows.
+    private void states() {
+        of(Node.Kind.GUEST).map(box -> box.first().activity()).filter(each -> each != NodeActivity.NORMAL && each != NodeActivity.LEFT)
+                .distinct().sorted().forEach(each -> rows.entry(each.label(), NodeSigns.icon(each), NodeSigns.ink(each)));
+        if (diagram.boxes().anyMatch(NodeBox::isOutline)) {
+            rows.entry(NodeActivity.LEFT.label(), SAMPLE,
+                    (sketch, x, y) -> sketch.dashedFrame(new Rect(x, y - 7, SAMPLE, 14), Token.FAINT));
+        }
+        if (of(Node.Kind.REMOTE).anyMatch(box -> box.first().activity() == NodeActivity.RECONNECTED)) {
+            rows.entry("Reconnected: only the connection moved", SAMPLE,
+                    (sketch, x, y) -> sketch.card(new Rect(x, y - 7, SAMPLE, 14), 3, Token.RECOVER, Token.RECOVER, 0));
+        }
     }
 
     private Stream<NodeBox> of(Node.Kind kind) {

@@ -75,7 +75,8 @@ final class NodeLook {
     }
 
     private void ground(boolean selected, boolean related) {
-        boolean red = activity.isFailed() || (shield.state() == Shield.State.NONE && box.kind() != Node.Kind.GUEST);
+        boolean stopped = activity == NodeActivity.STOPPED;
+        boolean red = activity.isFailed() || stopped || (shield.state() == Shield.State.NONE && box.kind() != Node.Kind.GUEST);
         Ink usual = box.kind() == Node.Kind.CLUSTER ? Token.HOST_LINE : Ink.faded(NodeSigns.ink(box.kind()), Token.HOST, 0.6);
         Ink border = red ? Token.ERROR : related ? Token.ACCENT : usual;
         if (selected) {
@@ -84,7 +85,7 @@ final class NodeLook {
             sketch.card(at.moved(3, -3), 3, Token.HOST, border, 1);
         }
         boolean changed = activity != NodeActivity.NORMAL && activity != NodeActivity.DISABLED && !activity.isFailed();
-        Token tint = activity == NodeActivity.ARRIVED ? Token.RECOVER_SOFT : Token.WARNING_SOFT;
+        Token tint = activity.hasMoved() ? Token.RECOVER_SOFT : stopped ? Token.ERROR_SOFT : Token.WARNING_SOFT;
         sketch.card(at, 3, changed ? tint : related ? Token.SEL_ROW : Token.HOST, border, 1);
         if (activity.isFailed()) {
             NodeSigns.hatch(sketch, at);
@@ -112,7 +113,7 @@ final class NodeLook {
 
     private void twoLines() {
         boolean member = box.kind() == Node.Kind.CLUSTER;
-        double top = at.y() + (member ? 10 : 6);
+        double top = at.y() + (member ? 10 : activity == NodeActivity.NORMAL ? 6 : 7);
         NodeSigns.bar(sketch, at, NodeSigns.ink(box.kind()));
         sketch.icon(at.x() + 8, top, 16, icon(), NodeSigns.ink(box.kind()));
         int votes = member ? diagram.votes(box.first()) : 0;
@@ -121,7 +122,7 @@ final class NodeLook {
         sketch.name(at.x() + 28, top + 13, title(), diagram.names(), Sketch.NAME, Token.INK, end - 2);
         fencing(top + (member ? 23 : 19));
         if (activity != NodeActivity.NORMAL) {
-            NodeSigns.chip(sketch, at.right() - 10 - NodeSigns.width(activity.label()), at.y() - 10, activity.label(),
+            NodeSigns.chip(sketch, at.right() - 10 - NodeSigns.width(activity.label()), at.y() - (member ? 10 : 11), activity.label(),
                     NodeSigns.ink(activity), NodeSigns.ink(activity), Token.HOST);
         }
     }

@@ -35,10 +35,11 @@ final class NodeSigns {
         if (activity == NodeActivity.DISABLED) {
             return Token.MUTED;
         }
-        if (activity == NodeActivity.ARRIVED) {
+        if (activity.hasMoved()) {
             return Token.RECOVER;
         }
-        return activity.isFailed() || activity == NodeActivity.SERVICE_DOWN ? Token.ERROR : Token.WARNING;
+        return activity.isFailed() || activity == NodeActivity.SERVICE_DOWN || activity == NodeActivity.STOPPED ? Token.ERROR
+                : Token.WARNING;
     }
 
     static Icon icon(NodeActivity activity) {
@@ -49,9 +50,10 @@ final class NodeSigns {
             case DOWN, UNREACHABLE, SERVICE_DOWN, UNCLEAN -> Icon.FAILED;
             case FENCING, FENCED -> Icon.FENCED;
             case NOT_FENCED -> Icon.REFUSED;
-            case WAITING, OFFLINE -> Icon.STOPPED;
+            case DISCONNECTED -> Icon.DISCONNECTED;
+            case WAITING, OFFLINE, STOPPED -> Icon.STOPPED;
             case STARTING, PENDING -> Icon.UNDER_WAY;
-            case ARRIVED, LEFT -> Icon.MOVED;
+            case ARRIVED, RECONNECTED, LEFT -> Icon.MOVED;
         };
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
@@ -19,6 +20,7 @@ import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Term;
+import org.quorate.text.Count;
 
 /// Sizes the boxes in places, and lays out their contents, for one [Detail] below the detailed level. Sizes are in pixels.
 final class Cards {
@@ -50,7 +52,8 @@ final class Cards {
         this.directory = directory;
         this.changed = switch (detail.changes()) {
             case EXPLAINED -> changed;
-            case NAMED -> new ChangedBoxes(changed.named(), changed.moves(), Map.of(), Map.of(), changed.list(), changed.absent());
+            case RECEIVED -> changed.withTagsOf(changed.receivers());
+            case NAMED -> changed.withTagsOf(Set.of());
             case MARKED -> ChangedBoxes.NONE;
         };
         this.detail = detail;
@@ -156,7 +159,7 @@ final class Cards {
         return new Heading(name, font, remark, BEFORE_NAME, Pixels.SLOT, Pixels.ROW);
     }
 
-    /// Returns `4 VMs`, or `+4 VMs` if others are shown.
+    /// Returns `4 VMs`, or `4 other VMs` if others are shown.
     private String counted(Placed box) {
         List<String> counts = new ArrayList<>();
         if (box.kind() == Kind.SITE || box.kind() == Kind.RACK) {
@@ -168,7 +171,8 @@ final class Cards {
                     .filter(child -> child.kind() == kind).toList();
             long hidden = all.stream().filter(child -> box.isClosed() || !isNamed(child)).count();
             if (hidden > 0) {
-                counts.add((hidden < all.size() ? "+" : "") + (kind == Kind.VM ? Term.VM : Term.SERVICE).counted(hidden));
+                String noun = kind == Kind.VM ? "VM" : "service";
+                counts.add(Count.of(hidden, hidden < all.size() ? "other " + noun : noun));
             }
         }
         return String.join(", ", counts);

@@ -25,12 +25,13 @@ import org.quorate.simulate.whatif.timeline.StepChange;
 /// @param named    the changed boxes, and the boxes around them
 /// @param moves    for each box that has moved, its former and its present machine
 /// @param tagged   the hosts that state their condition in words, with the shortest such words
+/// @param receivers the machines that have received resources which are not drawn in them
 /// @param departed for each host, the boxes that have left it, at their former positions
 /// @param list     the same changes in words
 /// @param absent   the cluster nodes whose votes do not count at the step; empty without a step
-public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Map<BoxId, List<Placed>> departed,
-        ChangeList list, Optional<Set<String>> absent) {
-    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Map.of(), ChangeList.NONE, Optional.empty());
+public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, String> tagged, Set<BoxId> receivers,
+        Map<BoxId, List<Placed>> departed, ChangeList list, Optional<Set<String>> absent) {
+    static final ChangedBoxes NONE = new ChangedBoxes(Set.of(), Map.of(), Map.of(), Set.of(), Map.of(), ChangeList.NONE, Optional.empty());
 
     /// The names of the two machines of a move.
     public record Move(String from, String to) {
@@ -48,11 +49,13 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
         named = Set.copyOf(named);
         moves = Map.copyOf(moves);
         tagged = Map.copyOf(tagged);
+        receivers = Set.copyOf(receivers);
         departed = Map.copyOf(departed);
     }
 
     static ChangedBoxes of(Collection<BoxId> changed, Arrangement arrangement) {
-        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Map.of(), ChangeList.NONE, Optional.empty());
+        return new ChangedBoxes(withBoxesAround(changed, arrangement), Map.of(), Map.of(), Set.of(), Map.of(), ChangeList.NONE, Optional
+                .empty());
     }
 
     /// @param before the boxes in normal operation
@@ -89,7 +92,7 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
             }
         }));
         tagged.keySet().removeIf(id -> after.find(id).filter(box -> box.kind() == Kind.HOST).isEmpty());
-        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, departed, ChangeList.at(moment),
+        return new ChangedBoxes(withBoxesAround(changed, after), moves, tagged, step.arrivals().keySet(), departed, ChangeList.at(moment),
                 Optional.of(AbsentVoters.at(moment)));
     }
 
@@ -120,6 +123,13 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
             }
         }
         return all;
+    }
+
+    /// Omits the outlines, and the tags of all hosts but some.
+    ChangedBoxes withTagsOf(Set<BoxId> hosts) {
+        Map<BoxId, String> kept = new HashMap<>(tagged);
+        kept.keySet().retainAll(hosts);
+        return new ChangedBoxes(named, moves, kept, receivers, Map.of(), list, absent);
     }
 
     public Optional<Move> move(BoxId box) {

@@ -27,13 +27,15 @@ public record Detail(Level level, Depth depth, Changes changes, Set<Extra> extra
             List.of(overview(Extra.ROLES, Extra.OTHER_ROLES), overview(Extra.ROLES), overview(Extra.VOTES));
     /// The overviews without further texts, in the order of preference.
     static final List<Detail> OVERVIEWS = List.of(overview(Depth.SERVICES, Changes.EXPLAINED), overview(Depth.GUESTS, Changes.EXPLAINED),
-            overview(Depth.HOSTS, Changes.EXPLAINED), overview(Depth.HOSTS, Changes.NAMED),
+            overview(Depth.HOSTS, Changes.EXPLAINED), overview(Depth.HOSTS, Changes.RECEIVED), overview(Depth.HOSTS, Changes.NAMED),
             overview(Depth.STACKS, Changes.EXPLAINED), overview(Depth.RACKS, Changes.EXPLAINED), overview(Depth.RACKS, Changes.NAMED),
             overview(Depth.HOSTS, Changes.MARKED), overview(Depth.STACKS, Changes.MARKED), overview(Depth.RACKS, Changes.MARKED));
 
     public enum Changes {
         /// They have their names. A host also states its condition, and outlines the guests that have left.
         EXPLAINED,
+        /// They have their names. A host without room for the resources that it has received names them in a tag.
+        RECEIVED,
         NAMED,
         /// Too many have changed for their names.
         MARKED

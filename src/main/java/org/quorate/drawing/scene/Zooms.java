@@ -119,7 +119,8 @@ final class Zooms {
         boolean hasChanges = !changed.named().isEmpty() || beside.filter(other -> !other.changed.named().isEmpty()).isPresent();
         List<Detail> tried = new ArrayList<>();
         for (Detail detail : Detail.OVERVIEWS) {
-            if (detail.changes() != Detail.Changes.EXPLAINED && !hasChanges) {
+            boolean addsNothing = detail.changes() == Detail.Changes.RECEIVED && changed().receivers().isEmpty();
+            if (addsNothing || (detail.changes() != Detail.Changes.EXPLAINED && !hasChanges)) {
                 continue;
             }
             if (leastZoom(detail, view) <= view.zoom()) {

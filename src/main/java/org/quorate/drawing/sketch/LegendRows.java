@@ -34,6 +34,11 @@ public final class LegendRows {
         }
     }
 
+    /// Returns the height of a legend with a number of rows.
+    public static double height(int rows) {
+        return rows * ROW + 2 * MARGIN;
+    }
+
     public void entry(String text, double sampleWidth, Sample sample) {
         if (x > MARGIN && x + sampleWidth + MARGIN + Sketch.width(text, Sketch.TEXT) > width) {
             x = MARGIN;

@@ -191,7 +191,7 @@ final class BandStacking {
 
     /// Names read downwards on both sides. Arrivals and folds are next to the member, where they stay in view.
     private static List<NodeBox> outwards(List<NodeBox> boxes, Side side) {
-        Set<NodeActivity> arriving = EnumSet.of(NodeActivity.STARTING, NodeActivity.ARRIVED);
+        Set<NodeActivity> arriving = EnumSet.of(NodeActivity.STARTING, NodeActivity.ARRIVED, NodeActivity.RECONNECTED);
         return (side.above() ? boxes.reversed() : boxes).stream()
                 .sorted(Comparator.comparing((NodeBox box) -> !arriving.contains(box.first().activity()))
                         .thenComparing(box -> !box.isFold()))

@@ -4,6 +4,10 @@ package org.quorate.layout.cluster;
 public enum NodeActivity {
     NORMAL(""), STANDBY("Standby"), MAINTENANCE("Maintenance"), DOWN("Down"), UNREACHABLE("Unreachable"), FENCING("Fencing"),
     FENCED("Fenced"), NOT_FENCED("Not fenced"), WAITING("Waiting"), STARTING("Starting"), ARRIVED("Moved here"),
+    /// a remote node whose connection has moved
+    RECONNECTED("Reconnected"),
+    /// a guest node or a remote node whose connection runs nowhere
+    STOPPED("Stopped"), DISCONNECTED("Disconnected"),
     /// the conditions of a cluster status
     UNCLEAN("Unclean"), OFFLINE("Offline"), PENDING("Pending"),
     /// the node works, but a service on it has lost its storage or its clients
@@ -21,6 +25,11 @@ public enum NodeActivity {
 
     public String label() {
         return label;
+    }
+
+    /// Whether its connection has moved to the member at which it is drawn.
+    public boolean hasMoved() {
+        return this == ARRIVED || this == RECONNECTED;
     }
 
     public boolean isFailed() {

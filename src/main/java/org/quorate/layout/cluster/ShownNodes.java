@@ -71,9 +71,12 @@ public final class ShownNodes {
     private static ShownNode orDisabled(Facts facts, ShownNode shown) {
         boolean isCleanlyOff = shown.holder().isEmpty()
                 && (shown.activity() == NodeActivity.NORMAL || shown.activity() == NodeActivity.OFFLINE);
-        boolean isDisabled = facts.topology().find(shown.node().element(), Resource.class).filter(DisabledResources.of(facts)::contains)
-                .isPresent();
-        return isCleanlyOff && isDisabled ? new ShownNode(shown.node(), shown.holder(), NodeActivity.DISABLED, shown.findings()) : shown;
+        return isCleanlyOff && isDisabled(facts, shown.node())
+                ? new ShownNode(shown.node(), shown.holder(), NodeActivity.DISABLED, shown.findings()) : shown;
+    }
+
+    private static boolean isDisabled(Facts facts, Node node) {
+        return facts.topology().find(node.element(), Resource.class).filter(DisabledResources.of(facts)::contains).isPresent();
     }
 
     /// Returns the nodes at a what-if step. A node whose connection has moved is listed twice: as an outline, and at its new place.
@@ -136,8 +139,12 @@ public final class ShownNodes {
     /// A remote node outlives its holder. A guest node does not.
     private NodeActivity disconnected(Node node, Optional<String> lastHolder) {
         NodeActivity own = activity(node);
-        if (own != NodeActivity.NORMAL || lastHolder.isEmpty()) {
+        if (own != NodeActivity.NORMAL) {
             return own;
+        }
+        if (lastHolder.isEmpty()) {
+            return isDisabled(step.facts(), node) ? NodeActivity.DISABLED
+                    : node.kind() == Node.Kind.GUEST ? NodeActivity.STOPPED : NodeActivity.DISCONNECTED;
         }
         boolean hostDown = lastHolder.flatMap(step.facts().nodes()::find)
                 .filter(host -> !outage.works(host) || activity(host) == NodeActivity.FENCED).isPresent();
@@ -149,7 +156,10 @@ public final class ShownNodes {
             return NodeActivity.STARTING;
         }
         NodeActivity own = run.filter(each -> each.progress() == Snapshot.Progress.SETTLED).isPresent() ? resting(node) : activity(node);
-        return own == NodeActivity.NORMAL && moved ? NodeActivity.ARRIVED : own;
+        if (own != NodeActivity.NORMAL || !moved) {
+            return own;
+        }
+        return node.kind() == Node.Kind.GUEST ? NodeActivity.ARRIVED : NodeActivity.RECONNECTED;
     }
 
     private NodeActivity activity(Node node) {

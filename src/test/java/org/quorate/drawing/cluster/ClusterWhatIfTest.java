@@ -68,8 +68,17 @@ class ClusterWhatIfTest {
         assertThat(steps).noneMatch(step -> node(step, "remote1").activity().isFailed());
         for (String name : List.of("guest2", "remote1")) {
             assertThat(steps.stream().map(step -> node(step, name).holder().orElseThrow()).distinct()).hasSize(2).startsWith("node1");
-            assertThat(node(steps.getLast(), name).activity()).isEqualTo(NodeActivity.ARRIVED);
         }
+        assertThat(node(steps.getLast(), "guest2").activity()).isEqualTo(NodeActivity.ARRIVED);
+        assertThat(node(steps.getLast(), "remote1").activity()).isEqualTo(NodeActivity.RECONNECTED);
+    }
+
+    @Test
+    void noNodeWithoutAConnectionLooksHealthy() {
+        ClusterDiagram end = after(new Event.Split(List.of(Set.of("node1"), Set.of("node2"), Set.of("node3")))).getLast();
+
+        assertThat(node(end, "guest2").activity()).isEqualTo(NodeActivity.STOPPED);
+        assertThat(node(end, "remote1").activity()).isEqualTo(NodeActivity.DISCONNECTED);
     }
 
     @Test

@@ -14,6 +14,7 @@ import org.quorate.FixedDesigns;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.FencingOverlay;
 import org.quorate.drawing.InstanceDrawingTest;
+import org.quorate.drawing.scene.Detail;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
 import org.quorate.drawing.scene.Prospect;
@@ -117,6 +118,23 @@ class InstanceBoxesTest {
                 .filter(group -> group.shapes().stream()
                         .anyMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == Icon.PROMOTED))
                 .map(group -> drawing.scene().arrangement().find(group.id()).orElseThrow().parent());
+    }
+
+    @Test
+    void aTightOverviewNamesWhatAHostHasReceivedAndCountsTheOthers() throws UnclearEventException {
+        Designs designs = Designs.cluster().nodes(3).fenceEach().resource("stays").location("stays", "node3", "100").resource("comes")
+                .location("comes", "node1", "200").location("comes", "node3", "100");
+        IntStream.range(0, 8).mapToObj(i -> "r" + i)
+                .forEach(name -> designs.resource(name).location(name, "node1", "200").location(name, "node2", "100"));
+        Scene normal = Scene.of(designs.design());
+        Drawing drawing = drawing(normal, step(normal, SETTLED, "node1"));
+
+        View tight = IntStream.range(5, 100).mapToObj(percent -> View.at(percent / 100.0))
+                .filter(view -> drawing.scene().seen(view).detail().changes() == Detail.Changes.RECEIVED).findFirst().orElseThrow();
+
+        assertThat(drawing.list(tight, LinkSet.NONE).groups().stream().flatMap(group -> group.shapes().stream())
+                .flatMap(shape -> shape instanceof Shape.Text text ? Stream.of(text.text()) : Stream.empty()))
+                .contains("r0, r1 +6 recovered", "1 other service");
     }
 
     @Test

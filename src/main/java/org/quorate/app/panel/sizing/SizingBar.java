@@ -3,6 +3,7 @@ package org.quorate.app.panel.sizing;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
@@ -36,6 +37,8 @@ public final class SizingBar extends HBox {
     private static final String PENDING = "…";
     /// A narrower bar leaves the probes to its details.
     private static final double NARROW = 860;
+    private static final double NARROW_IF_LOW = 980;
+    private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
     /// In a wider bar, only the connections wrap.
     private static final double NARROWEST = 700;
     /// A longer name does not fit into a narrow bar.
@@ -71,11 +74,22 @@ public final class SizingBar extends HBox {
         widthProperty().subscribe(width -> {
             double least = width.doubleValue() < NARROWEST ? USE_COMPUTED_SIZE : USE_PREF_SIZE;
             List.of(members, votes, probes).forEach(row -> ((Region) row.getParent()).setMinWidth(least));
-            probes.getParent().setVisible(width.doubleValue() >= NARROW);
-            probes.getParent().setManaged(width.doubleValue() >= NARROW);
+            showProbes();
         });
         session.listen((_, _) -> refresh());
         sceneProperty().subscribe(this::refresh);
+    }
+
+    /// A low bar has smaller figures, and omits the probes sooner than it wraps a note.
+    public void setLow(boolean low) {
+        pseudoClassStateChanged(LOW, low);
+        showProbes();
+    }
+
+    private void showProbes() {
+        boolean hasRoom = getWidth() >= (getPseudoClassStates().contains(LOW) ? NARROW_IF_LOW : NARROW);
+        probes.getParent().setVisible(hasRoom);
+        probes.getParent().setManaged(hasRoom);
     }
 
     /// Follows a what-if step; empty: what-if has ended.

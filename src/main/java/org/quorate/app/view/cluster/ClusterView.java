@@ -36,6 +36,7 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
 
     /// A lower view gives all its height to the diagram.
     private static final double LEAST_HEIGHT_FOR_SIZING = 160;
+    private static final double LEAST_HEIGHT_FOR_LARGE_FIGURES = 500;
     private static final List<List<Command>> MENU = List.of(List.of(Command.CONNECT, Command.FENCE_ALL, Command.FAIL_SELECTION),
             Menus.EXPORTS, List.of(Command.RENAME, Command.DUPLICATE, Command.DELETE), List.of(Command.FOLD));
     /// Larger selections stay in their folds, which are then highlighted.
@@ -64,6 +65,7 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
         pane.setTop(sizing);
         sizing.visibleProperty().bind(pane.heightProperty().greaterThan(LEAST_HEIGHT_FOR_SIZING));
         sizing.managedProperty().bind(sizing.visibleProperty());
+        pane.heightProperty().subscribe(height -> sizing.setLow(height.doubleValue() < LEAST_HEIGHT_FOR_LARGE_FIGURES));
         first.getStyleClass().add("accent");
         setMinSize(0, 0);
         setPrefSize(0, 0);

@@ -38,9 +38,10 @@ public final class AssumptionFields extends VBox {
     }
 
     private Node row(Gap gap) {
-        HBox words = new HBox(Icons.of("mdi2h-help-circle-outline", "unknown-icon"), Labels.wrapped(gap.text(), "assumption"));
-        words.getStyleClass().add("assumption-words");
-        VBox row = new VBox(words);
+        VBox words = new VBox(Labels.wrapped(gap.text(), "assumption"));
+        HBox line = new HBox(Icons.of("mdi2h-help-circle-outline", "unknown-icon"), words);
+        line.getStyleClass().add("assumption-words");
+        VBox row = new VBox(line);
         Assumption.named(gap.option()).ifPresent(known -> {
             Hyperlink tell = new Hyperlink("Change this assumption…");
             tell.setId("tell-" + known.option());

@@ -89,7 +89,7 @@ class WhatIfModeTest {
     }
 
     @Test
-    void errorsThatPutItInDoubtStandAboveTheConsequences(TestWindow window) throws Exception {
+    void errorsThatPutItInDoubtAreNamedWithTheConsequences(TestWindow window) throws Exception {
         window.open(Path.of("src/main/resources/lessons/13-review-a-cluster/start.yaml"));
         window.run(Command.WHAT_IF_MODE);
         Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("Corosync address")));
@@ -161,6 +161,7 @@ class WhatIfModeTest {
         window.open(TestWindow.threeNodes());
         window.fail("rack-b");
         window.fire("#timeline-first");
+        window.fire(".assumed .folded-note-title");
         window.fire("#tell-concurrent-fencing");
         window.tap(KeyCode.RIGHT);
         assertThat(window.labels("#timeline-detail")).singleElement().asString().startsWith("Step 1 of");

@@ -13,25 +13,32 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.quorate.analysis.Gap;
 import org.quorate.app.mode.whatif.play.DoubtNote;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.assumption.AssumptionFields;
 import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.FoldedNote;
+import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.text.Count;
 
 /// What follows, at the moment that is looked at. Only the rows in sight are built, however many there are.
 public final class ConsequencesPanel implements Panel {
+
+    private static final double LEAST_LIST_HEIGHT = 100;
 
     private final Playthrough playthrough;
     private final SecondOpinion second;
     private final ScenarioAdvice advisor;
     private final ListView<Row> rows = new ListView<>();
     private final AssumptionFields assumptions;
+    private final FoldedNote assumed;
     private final FlowPane foot = new FlowPane();
     private final VBox content;
     private Optional<Row.Verdict> opinion = Optional.empty();
@@ -65,7 +72,12 @@ public final class ConsequencesPanel implements Panel {
         foot.getChildren().addAll(keep, compare);
         foot.getStyleClass().add("panel-foot");
         assumptions = new AssumptionFields(commit);
-        content = new VBox(doubts, rows, assumptions, foot);
+        assumed = new FoldedNote("assumed", Icons.of("mdi2h-help-circle-outline", "unknown-icon"), assumptions);
+        assumed.setVisible(false);
+        // The list takes what the notes leave, and never squeezes them.
+        rows.setPrefHeight(LEAST_LIST_HEIGHT);
+        rows.setMinHeight(LEAST_LIST_HEIGHT);
+        content = new VBox(rows, doubts, assumed, foot);
         playthrough.listen(this::show);
         second.listen(this::show);
         advisor.listen(this::show);
@@ -87,7 +99,10 @@ public final class ConsequencesPanel implements Panel {
 
     private void show() {
         foot.setDisable(playthrough.outcomes().isEmpty());
-        assumptions.show(playthrough.outcomes().isEmpty() ? List.of() : playthrough.gaps());
+        List<Gap> gaps = playthrough.outcomes().isEmpty() ? List.of() : playthrough.gaps();
+        assumptions.show(gaps);
+        assumed.setTitle(Count.of(gaps.size(), "assumption"));
+        assumed.setVisible(!gaps.isEmpty());
         rows.getItems().setAll(playthrough.snapshot().map(this::at)
                 .or(() -> playthrough.found().map(found -> FoundRows.of(playthrough.facts(), found))).orElse(List.of()));
         if (!opinion.equals(second.verdict())) {

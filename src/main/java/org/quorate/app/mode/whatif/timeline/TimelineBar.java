@@ -45,6 +45,8 @@ public final class TimelineBar extends VBox implements Playback {
     /// the font of `#timeline-words`
     private static final Font WORDS = Font.text(13, Font.Weight.SEMI_BOLD);
     private static final int WORD_LINES = 2;
+    /// the height of `.timeline-told` in an unfolded bar
+    private static final double HEAD_HEIGHT = 48;
 
     private final Playthrough playthrough;
     private final Label time = new Label();
@@ -61,6 +63,9 @@ public final class TimelineBar extends VBox implements Playback {
             return getWidth() > 0 ? super.computeMinHeight(getWidth()) : 0;
         }
     };
+    /// The time, and below it the number of the step while the bar is folded.
+    private final VBox position = new VBox(time);
+    private final HBox head;
     private final StackPane ownRow = new StackPane();
     private final LaneView lanes;
     private final HBox body = new HBox();
@@ -93,8 +98,10 @@ public final class TimelineBar extends VBox implements Playback {
         HBox.setHgrow(told, Priority.ALWAYS);
         told.setPrefWidth(0);
         time.setMinWidth(USE_PREF_SIZE);
-        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
-                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told, fold);
+        position.setMinWidth(USE_PREF_SIZE);
+        position.getStyleClass().add("timeline-clock");
+        head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
+                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, position, told, fold);
         head.getStyleClass().add("timeline-head");
         HBox.setHgrow(lanes, Priority.ALWAYS);
         body.getChildren().add(lanes);
@@ -141,7 +148,7 @@ public final class TimelineBar extends VBox implements Playback {
 
     /// Returns how much higher the bar can become than it is now.
     public double possibleGrowth() {
-        return LaneView.MOST_HEIGHT - (lanes.isManaged() ? lanes.getHeight() : 0);
+        return HEAD_HEIGHT - head.getHeight() + LaneView.MOST_HEIGHT - (lanes.isManaged() ? lanes.getHeight() : 0);
     }
 
     private void toggleLanes() {
@@ -151,6 +158,11 @@ public final class TimelineBar extends VBox implements Playback {
 
     private void fold(boolean folded) {
         isFolded = folded;
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("folded"), folded);
+        VBox place = folded ? position : told;
+        if (!place.getChildren().contains(detail)) {
+            place.getChildren().add(detail);
+        }
         fold.setGraphic(new FontIcon(folded ? "mdi2c-chevron-up" : "mdi2c-chevron-down"));
         show();
     }
@@ -280,10 +292,10 @@ public final class TimelineBar extends VBox implements Playback {
     }
 
     private void show() {
+        String details = "";
         if (playthrough.moments().isEmpty()) {
             time.setText(StandingsReading.clock(0));
             said = new MoveLines(List.of(), "No events yet. The cluster is in its initial state.");
-            detail.setText("");
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
@@ -296,14 +308,16 @@ public final class TimelineBar extends VBox implements Playback {
                     && moment.step().lane().names().size() > Prose.MOST;
             said = new MoveLines(change.moves(), playthrough.summary().filter(_ -> isUnnoticed || endsWithManyLosses)
                     .map(ImpactSummary::verdict).orElse(change.sentence()));
-            detail.setText(detail(moment));
+            details = detail(moment);
         }
+        detail.setText(isFolded && hasSteps() ? number() : details);
+        detail.setManaged(!isFolded || hasSteps());
         writeWords();
         // An audience, which follows from the first step, reads each caption.
         clock.setRate(playthrough.startsAtFirstStep() ? PACE.toMillis() / readingTime(words.getText()).toMillis() : 1);
         words.setTooltip(tooltip(said.text()));
-        detail.setTooltip(tooltip(detail.getText()));
-        lanes.setAccessibleText("%s %s %s".formatted(time.getText(), said.text(), detail.getText()));
+        detail.setTooltip(tooltip(details));
+        lanes.setAccessibleText("%s %s %s".formatted(time.getText(), said.text(), details));
         boolean hasLanes = body.getChildren().size() == 1 || playthrough.moments().size() > 1;
         lanes.setVisible(hasLanes && !isFolded);
         fold.setDisable(!hasLanes);

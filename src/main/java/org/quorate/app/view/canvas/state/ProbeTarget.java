@@ -5,10 +5,10 @@ import org.quorate.analysis.Part;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.Statement;
+import org.quorate.drawing.scene.Summary;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteCables;
 
@@ -27,7 +27,7 @@ public record ProbeTarget(Optional<BoxId> box, Optional<Part> cable) {
         if (line.filter(ProbeTarget::isCabling).isPresent()) {
             return of(model, line.orElseThrow());
         }
-        return new ProbeTarget(model.hit(x, y).stream().findFirst().filter(placed -> isTarget(model, placed, x, y)).map(Placed::id),
+        return new ProbeTarget(model.hit(x, y).stream().findFirst().filter(placed -> isTarget(model, placed, y)).map(Placed::id),
                 Optional.empty());
     }
 
@@ -49,12 +49,21 @@ public record ProbeTarget(Optional<BoxId> box, Optional<Part> cable) {
         };
     }
 
-    private static boolean isTarget(CanvasModel model, Placed placed, double x, double y) {
+    private static boolean isTarget(CanvasModel model, Placed placed, double y) {
         if ((placed.kind() != Box.Kind.SITE && placed.kind() != Box.Kind.RACK) || !placed.box().isOpenPlace()) {
             return true;
         }
-        Rect header = model.seen().title(placed).orElseGet(() -> model.drawn().header(placed));
-        return header.contains(model.viewport().worldX(x), model.viewport().worldY(y));
+        return model.viewport().worldY(y) <= headerBottom(model, placed);
+    }
+
+    /// In the overview, the header seems to reach down to the first object, because only counts of cables lie between them.
+    private static double headerBottom(CanvasModel model, Placed place) {
+        double bottom = model.drawn().header(place).bottom();
+        if (!model.seen().detail().isOverview()) {
+            return bottom;
+        }
+        return Math.max(bottom, model.seen().children(place).stream().filter(child -> !Summary.is(child))
+                .mapToDouble(child -> child.bounds().y()).min().orElse(bottom));
     }
 
     /// Returns the object whose menu has the events of this target.

@@ -92,6 +92,7 @@ class CablePointingTest {
             Placed placed = bench.model.seen().show(site).orElseThrow();
             Rect title = bench.model.seen().title(placed).orElse(placed.bounds());
             assertThat(target(title.x() + 12, title.y() + 8).box()).as("at %s", zoom).contains(BoxId.of(site));
+            assertThat(target(placed.bounds().right() - 1, title.y() + 8).box()).as("beside the name at %s", zoom).contains(BoxId.of(site));
             assertThat(target(placed.bounds().x() + 1, placed.bounds().bottom() - 1)).as("at %s", zoom).isEqualTo(ProbeTarget.NONE);
         }
     }
