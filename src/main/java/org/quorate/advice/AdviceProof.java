@@ -1,5 +1,6 @@
 package org.quorate.advice;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -11,7 +12,9 @@ import org.quorate.advice.cure.Cures;
 import org.quorate.advice.cure.FixDoubt;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.diff.Interruptions;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Assumed;
@@ -20,18 +23,24 @@ import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Checks a changed design completely, and prices it if it cures the weakness.
-record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
+///
+/// @param start     the design before the first step of the plan
+/// @param unchanged the design before this step
+record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesign unchanged) {
 
     sealed interface Result {}
 
     /// @param symptoms what is left of the weakness, and what the change has made worse
     record Open(List<Symptom> symptoms) implements Result {}
 
-    record Rejected(Price objection) implements Result {}
+    /// @param revealed see [#revealed]
+    record Rejected(Price objection, List<Symptom> revealed) implements Result {}
 
     record Proved(Advice advice) implements Result {}
 
@@ -45,11 +54,13 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
         if (!open.isEmpty()) {
             return new Open(open);
         }
-        ChangeGuard guard = ChangeGuard.ofAdvice(unchanged, after);
+        ChangeGuard guard = ChangeGuard.ofAdvice(start, unchanged, after);
         Optional<Price> objection = guard.objection().or(() -> guard.prices().stream()
                 .filter(price -> price.kind() == Price.Kind.WORSE_FAILURE && !aim.allowsWorseFailures()).findFirst());
         if (objection.isPresent()) {
-            return new Rejected(objection.get());
+            boolean isAboutFailure = objection.get().failure().isPresent()
+                    || objection.get().finding().filter(finding -> finding.has(Trait.ADVISED)).isPresent();
+            return new Rejected(objection.get(), isAboutFailure ? revealed(guard.prices(), changed) : List.of());
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
@@ -61,6 +72,19 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();
         return new Proved(new Advice(weakness, changed.edits().stream().map(Edit::label).toList(), edit,
                 element.filter(before.topology().elements()::contains), aim.promise(weakness, unchanged, after), price, unchanged, after));
+    }
+
+    /// Returns what newly goes wrong in the failure that a change makes worse. A further change may cure that.
+    List<Symptom> revealed(List<Price> prices, ChangedDesign changed) {
+        List<Symptom> revealed = new ArrayList<>();
+        for (Event failure : prices.stream().flatMap(price -> price.failure().stream()).toList()) {
+            List<List<Event>> instants = List.of(List.of(failure));
+            boolean isOfOldPart = FailureList.parts(List.of(failure)).stream().map(Part::element)
+                    .allMatch(unchanged.facts().topology().elements()::contains);
+            List<StepSymptom> known = isOfOldPart ? StepSymptom.in(WhatIf.of(unchanged.facts()), instants) : List.of();
+            StepSymptom.in(WhatIf.of(changed.facts()), instants).stream().filter(each -> !known.contains(each)).forEach(revealed::add);
+        }
+        return revealed;
     }
 
     /// Says what the weakness's own failure still does.
@@ -75,7 +99,8 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
     Optional<Advice> withoutDoubt(ChangedDesign changed, Advice advice) {
         Diagnosis original = weakness.symptoms().getFirst().explain(unchanged.facts());
         int metGoals = advice.promise().metGoals().size();
-        return extended(changed, new FixDoubt(advice.after()), original, promise -> promise.metGoals().size() > metGoals);
+        return extended(changed, new FixDoubt(advice.after()), original, promise -> promise.metGoals().size() > metGoals)
+                .map(longer -> withSpareTime(longer.changed(), longer.advice()));
     }
 
     /// Adds a free setting to proved advice, if that leaves more time.
@@ -86,16 +111,18 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
         }
         Diagnosis slow = new GoalSymptom(thin.trial()).explain(changed.facts());
         Predicate<Promise> isFaster = promise -> promise.tightest().filter(each -> each.secondsLeft() <= thin.secondsLeft()).isEmpty();
-        return extended(changed, Cures.FREE_TIME_SAVER, slow, isFaster).orElse(advice);
+        return extended(changed, Cures.FREE_TIME_SAVER, slow, isFaster).map(Extension::advice).orElse(advice);
     }
 
+    private record Extension(ChangedDesign changed, Advice advice) {}
+
     /// Returns the advice with one more change, if that is proved safe and certain, and promises more.
-    private Optional<Advice> extended(ChangedDesign changed, Cure cure, Diagnosis diagnosis, Predicate<Promise> isBetter) {
+    private Optional<Extension> extended(ChangedDesign changed, Cure cure, Diagnosis diagnosis, Predicate<Promise> isBetter) {
         for (Candidate candidate : cure.against(trouble(changed, diagnosis))) {
-            Result result = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).map(this::of).orElse(null);
-            if (result instanceof Proved(Advice longer) && !longer.isUnsafe() && longer.promise().isCertain()
+            ChangedDesign next = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).orElse(null);
+            if (next != null && of(next) instanceof Proved(Advice longer) && !longer.isUnsafe() && longer.promise().isCertain()
                     && isBetter.test(longer.promise())) {
-                return Optional.of(longer);
+                return Optional.of(new Extension(next, longer));
             }
         }
         return Optional.empty();

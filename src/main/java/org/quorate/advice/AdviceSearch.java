@@ -17,6 +17,7 @@ import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
+import org.quorate.advice.cure.StandardDesign;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.LongWork;
 import org.quorate.rules.Rules;
@@ -35,17 +36,27 @@ final class AdviceSearch {
     private static final int MOST_PROOFS = 16;
     /// The complete search finds the symptoms that are not replayed.
     private static final int MOST_REPLAYED = 60;
+    private static final Comparator<Attempt> CHEAPEST_FIRST =
+            Comparator.comparing(Attempt::cost, Cost.ORDER).thenComparingInt(Attempt::number);
 
     /// @param later the symptoms after the one that the change is for
     private record Attempt(ChangedDesign from, Symptom symptom, Diagnosis diagnosis, List<Symptom> later, Change change, Cost cost,
-            int number) {}
+            int number) {
+
+        boolean isStandardDesignAlone() {
+            return from.changes().isEmpty() && change.cure() instanceof StandardDesign && !change.isWayRound() && !cost.isUnsafe();
+        }
+
+        boolean combinesPurchases() {
+            return change.isSmallPurchase() && from.changes().stream().anyMatch(Change::isSmallPurchase);
+        }
+    }
 
     private final Weakness weakness;
     private final CheckedDesign unchanged;
     private final AdviceProof proof;
     private final Obstacles obstacles;
-    private final Queue<Attempt> queue =
-            new PriorityQueue<>(Comparator.comparing(Attempt::cost, Cost.ORDER).thenComparingInt(Attempt::number));
+    private final Queue<Attempt> queue = new PriorityQueue<>(CHEAPEST_FIRST);
     private final Set<Set<String>> tried = new HashSet<>();
     /// Symptoms from failed proofs. They reject similar designs without another complete search.
     private final List<Symptom> learned = new ArrayList<>();
@@ -55,17 +66,18 @@ final class AdviceSearch {
     private int trials;
     private int proofs;
 
-    AdviceSearch(Aim aim, Weakness weakness, CheckedDesign unchanged, Rules rules) {
+    /// @param start the design before the first step of the plan
+    AdviceSearch(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesign unchanged, Rules rules) {
         this.weakness = weakness;
         this.unchanged = unchanged;
-        proof = new AdviceProof(aim, weakness, unchanged);
+        proof = new AdviceProof(aim, weakness, start, unchanged);
         obstacles = new Obstacles(weakness, unchanged.facts(), rules);
     }
 
     Proposal run() {
         enqueue(ChangedDesign.of(unchanged), weakness.symptoms());
         while (!queue.isEmpty() && trials < MOST_TRIALS && proofs < MOST_PROOFS) {
-            Attempt next = queue.remove();
+            Attempt next = removeNext();
             if (next.cost().isUnsafe() && fallback.isPresent()) {
                 break;
             }
@@ -77,8 +89,20 @@ final class AdviceSearch {
         return fallback.isPresent() ? fallback.get() : obstacles.noAdvice(queue.isEmpty());
     }
 
+    /// Takes the cheapest attempt. But each standard design is tried alone before small purchases are combined.
+    private Attempt removeNext() {
+        Attempt cheapest = queue.element();
+        Attempt next = cheapest.combinesPurchases()
+                ? queue.stream().filter(Attempt::isStandardDesignAlone).min(CHEAPEST_FIRST).orElse(cheapest) : cheapest;
+        queue.removeIf(each -> each == next);
+        return next;
+    }
+
     /// @param symptoms found by a complete search of the design
     private void enqueue(ChangedDesign design, List<Symptom> symptoms) {
+        if (symptoms.isEmpty()) {
+            return;
+        }
         List<Symptom> sample = Groups.of(symptoms, Symptom::simulation).stream().map(List::getFirst).limit(MOST_REPLAYED).toList();
         enqueue(design, sample.getFirst(), sample.getFirst().explain(design.facts()), sample.subList(1, sample.size()));
     }
@@ -163,7 +187,10 @@ final class AdviceSearch {
                 learned.add(symptoms.getFirst());
                 enqueue(changed, symptoms);
             }
-            case AdviceProof.Rejected(Price objection) -> obstacles.reject(changed, objection);
+            case AdviceProof.Rejected(Price objection, List<Symptom> revealed) -> {
+                obstacles.reject(changed, objection);
+                enqueue(changed, revealed);
+            }
             case AdviceProof.Proved(Advice advice) when !advice.isUnsafe() && advice.promise().isCertain() -> {
                 return proof.withoutDoubt(changed, advice).or(() -> Optional.of(proof.withSpareTime(changed, advice)));
             }
@@ -175,6 +202,7 @@ final class AdviceSearch {
                 if (fallback.filter(earlier -> !earlier.isUnsafe() || advice.isUnsafe()).isEmpty()) {
                     fallback = Optional.of(advice);
                 }
+                enqueue(changed, proof.revealed(advice.price().drawbacks(), changed));
             }
         }
         return Optional.empty();

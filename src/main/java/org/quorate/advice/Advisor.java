@@ -133,15 +133,15 @@ public final class Advisor {
         return DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts());
     }
 
-    /// A free change can merely shift a weakness to a failure that is missed anyway. It then disappears if its weakness is treated last.
+    /// A later step can make an earlier one needless. The earlier one then disappears if its weakness is treated last.
     private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {
         Plan plan = inOrder(aim, start, skipped, List.of(), progress);
-        List<Weakness> shifted = plan.reworkedAdvice().stream().map(Advice::weakness).toList();
-        if (shifted.isEmpty()) {
+        List<Weakness> postponed = NeedlessSteps.suspectedIn(plan).stream().map(Advice::weakness).toList();
+        if (postponed.isEmpty()) {
             return plan;
         }
-        Plan other = inOrder(aim, start, skipped, shifted, _ -> {});
-        return other.isShorterThan(plan) ? other : plan;
+        Plan other = inOrder(aim, start, skipped, postponed, _ -> {});
+        return NeedlessSteps.isLeaner(other, plan) ? other : plan;
     }
 
     private Plan inOrder(Aim aim, CheckedDesign start, List<Weakness> skipped, List<Weakness> last, Consumer<Plan> progress) {
@@ -152,7 +152,7 @@ public final class Advisor {
         List<Weakness> open = aim.weaknesses(current, settled);
         while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
             Weakness next = open.stream().filter(each -> last.stream().noneMatch(each::overlaps)).findFirst().orElse(open.getFirst());
-            Proposal proposal = new AdviceSearch(aim, next, current, checker.rules()).run();
+            Proposal proposal = new AdviceSearch(aim, next, start, current, checker.rules()).run();
             proposals.add(proposal);
             settled.addAll(proposal.weakness().keys());
             if (proposal instanceof Advice advice) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.OwnerDecisions;
+import org.quorate.advice.cure.StandardDesign;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
@@ -31,6 +32,10 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
 
         Change with(Candidate next) {
             return new Change(cure, isWayRound, Stream.concat(candidates.stream(), Stream.of(next)).toList());
+        }
+
+        boolean isSmallPurchase() {
+            return !(cure instanceof StandardDesign) && candidates.getFirst().effort() == Candidate.Effort.EQUIPMENT;
         }
 
         Edit edit(Topology topology) {

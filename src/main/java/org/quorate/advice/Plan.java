@@ -3,7 +3,6 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.model.PhysicalElement;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Count;
@@ -22,35 +21,6 @@ public record Plan(List<Proposal> proposals, boolean isComplete) {
 
     public boolean isUnsafe() {
         return advice().stream().anyMatch(Advice::isUnsafe);
-    }
-
-    /// Returns the advice that buys nothing, and whose hardware later advice changes again.
-    List<Advice> reworkedAdvice() {
-        List<Advice> all = advice();
-        List<Advice> reworked = new ArrayList<>();
-        for (Advice each : all) {
-            Optional<PhysicalElement> object = each.after().design().topology().find(each.element(), PhysicalElement.class);
-            if (each.price().purchases().isEmpty() && object.isPresent()
-                    && !object.equals(all.getLast().after().design().topology().find(each.element(), PhysicalElement.class))) {
-                reworked.add(each);
-            }
-        }
-        return reworked;
-    }
-
-    /// Whether it has fewer changes than another plan for the same question, and is no worse in safety, cost or what it leaves open.
-    boolean isShorterThan(Plan other) {
-        return (isComplete || !other.isComplete) && (!isUnsafe() || other.isUnsafe()) && !advice().isEmpty()
-                && proposals.size() - advice().size() <= other.proposals.size() - other.advice().size()
-                && changeCount() < other.changeCount() && cost() <= other.cost();
-    }
-
-    private int changeCount() {
-        return advice().stream().mapToInt(each -> each.changes().size()).sum();
-    }
-
-    private long cost() {
-        return NeededHardware.weight(advice().getFirst().before().design().topology(), advice().getLast().after().design().topology());
     }
 
     /// Returns all changes as one step; empty if there is no advice.

@@ -60,7 +60,8 @@ class GoalPlanTest {
         Advice found = Advise.first(design);
         Design changed = found.edit().apply(design);
 
-        assertThat(found.changes()).hasSize(3);
+        assertThat(found.changes()).hasSize(4);
+        assertThat(found.isUnsafe()).as("the fourth change cures the failure of the new switch").isFalse();
         assertThat(found.price().purchases()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port",
                 "4 power connections");
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();

@@ -24,6 +24,7 @@ public record FixDoubt(CheckedDesign cured) implements Cure {
                 .flatMap(finding -> finding.fixes().stream().limit(1)).filter(fix -> !fix.choice()).toList();
         String label = Names.listed(fixes.stream().map(Fix::label).distinct().toList(), NAMED);
         return fixes.stream().map(Fix::edit).reduce(Edit::then).stream()
-                .map(edit -> Candidate.of(label, Optional.empty(), Candidate.Effort.OPTION, edit::apply)).toList();
+                .map(edit -> new Candidate(Edit.of(label, edit::apply).assuming(edit.assumed()), Optional.empty(), Candidate.Effort.OPTION))
+                .toList();
     }
 }

@@ -55,11 +55,13 @@ public final class ChangeGuard {
     }
 
     /// Judges advice, which must also make no missed goal and no single failure worse.
-    public static ChangeGuard ofAdvice(CheckedDesign before, CheckedDesign after) {
+    ///
+    /// @param start the design before the first step of its plan
+    public static ChangeGuard ofAdvice(CheckedDesign start, CheckedDesign before, CheckedDesign after) {
         WorseResultPrices worse = new WorseResultPrices(before, after);
         return common(before, after,
                 Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY))
-                .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(worse::ofSingleFailures)
+                .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(() -> worse.ofSingleFailures(start))
                 .comparing(worse::ofSlowerRecovery);
     }
 

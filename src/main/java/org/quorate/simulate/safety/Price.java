@@ -2,12 +2,14 @@ package org.quorate.simulate.safety;
 
 import java.util.Optional;
 import org.quorate.finding.Finding;
+import org.quorate.simulate.whatif.event.Event;
 
 /// A drawback of a change.
 ///
 /// @param text    one or two sentences, such as `archive would stop.`
 /// @param finding the new finding that shows it
-public record Price(Kind kind, String text, Optional<Finding> finding) {
+/// @param failure the failure that gets worse
+public record Price(Kind kind, String text, Optional<Finding> finding, Optional<Event> failure) {
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
@@ -16,6 +18,10 @@ public record Price(Kind kind, String text, Optional<Finding> finding) {
 
     Price(Kind kind, String text) {
         this(kind, text, Optional.empty());
+    }
+
+    Price(Kind kind, String text, Optional<Finding> finding) {
+        this(kind, text, finding, Optional.empty());
     }
 
     public boolean isUnsafe() {

@@ -12,6 +12,7 @@ import org.quorate.model.Scenario;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.simulate.comparison.CellChange;
+import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.comparison.HarmChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.comparison.ScenarioChange;
@@ -77,7 +78,8 @@ final class WorseResultPrices {
 
     /// Names the required recovery that loses the most time.
     List<Price> ofSlowerRecovery() {
-        Optional<CellChange> slowest = results.cells(before.goals(), after.goals()).stream().filter(change -> change.addedSeconds() > 0)
+        Optional<CellChange> slowest = results.cells(before.goals(), after.goals()).stream()
+                .filter(change -> change.now().requirement().isPresent() && change.addedSeconds() > 0)
                 .max(Comparator.comparingLong(CellChange::addedSeconds));
         return slowest.stream().map(change -> new Price(Kind.SLOWER_RECOVERY, "%s needs %d s more to recover from the failure of %s."
                 .formatted(change.now().service().name(), change.addedSeconds(), change.now().worst().orElseThrow().failure().name())))
@@ -85,16 +87,31 @@ final class WorseResultPrices {
     }
 
     /// Detects a change that only moves an impact to another failure.
-    List<Price> ofSingleFailures() {
+    ///
+    /// @param start the design before all steps of the plan. A failure that ends no worse than it did there has no price
+    List<Price> ofSingleFailures(CheckedDesign start) {
         if (OwnerConflicts.of(after.facts()).count() > OwnerConflicts.of(before.facts()).count()) {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
         Map<String, HarmChange> singles = results.singles(_ -> true);
-        return singles.entrySet().stream().filter(each -> each.getValue().isWorse())
-                .filter(each -> !replacesLocalStorage(each.getKey(), singles)).limit(1)
-                .map(each -> new Price(Kind.WORSE_FAILURE, "Another failure gets worse: if %s, %s."
-                        .formatted(results.after().phrase(each.getKey(), ""), each.getValue().now().text())))
-                .toList();
+        ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
+        for (Map.Entry<String, HarmChange> single : singles.entrySet()) {
+            String failure = single.getKey();
+            if (endsWorse(single.getValue()) && !replacesLocalStorage(failure, singles)
+                    && sinceStart.singles(failure::equals).values().stream().anyMatch(WorseResultPrices::endsWorse)) {
+                String text = "Another failure gets worse: if %s, %s.".formatted(results.after().phrase(failure, ""),
+                        single.getValue().now().text());
+                return List.of(new Price(Kind.WORSE_FAILURE, text, Optional.empty(), Optional.of(results.after().event(failure))));
+            }
+        }
+        return List.of();
+    }
+
+    /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance.
+    private static boolean endsWorse(HarmChange change) {
+        Harm old = change.old();
+        boolean wasBlocked = !old.unfenced().isEmpty() && old.unfenced().containsAll(change.now().unfenced()) && !change.now().quorumLost();
+        return change.isWorse() && !wasBlocked;
     }
 
     /// Data that leaves a host must then depend on an array. That is no worse than depending on the host's own disks.

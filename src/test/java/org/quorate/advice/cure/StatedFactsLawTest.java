@@ -51,7 +51,7 @@ class StatedFactsLawTest {
         for (int i = 0; i < DELETIONS; i++) {
             MatchResult fact = facts.get(random.nextInt(facts.size()));
             CheckedDesign after = before.after(DesignText.parse(name, without(fact, text)).design());
-            List<ChangeGuard> guards = List.of(ChangeGuard.ofChange(before, after), ChangeGuard.ofAdvice(before, after));
+            List<ChangeGuard> guards = List.of(ChangeGuard.ofChange(before, after), ChangeGuard.ofAdvice(before, before, after));
             for (ChangeGuard guard : guards) {
                 assertThat(guard.objection()).as(fact.group()).map(Price::kind).contains(Price.Kind.ERASED_FACT);
             }

@@ -157,7 +157,7 @@ class ChangeGuardTest {
         CheckedDesign before = DesignCheck.of(CHECKER, WeakDesigns.read("array-on-one-switch"));
         CheckedDesign after = before.after(WeakDesigns.read("array-on-one-switch", "dc-sw1(, address: 172.20.30.240)", "dc-sw3$1",
                 "dc-sw1}], luns", "dc-sw4}], luns", "  storage:\n", "    - {name: dc-sw3..dc-sw4, place: dc, networks: [san]}\n$0"));
-        ChangeGuard guard = ChangeGuard.ofAdvice(before, after);
+        ChangeGuard guard = ChangeGuard.ofAdvice(before, before, after);
 
         assertThat(guard.objection()).isEmpty();
         assertThat(guard.prices()).singleElement().extracting(Price::line).asString()
@@ -194,14 +194,14 @@ class ChangeGuardTest {
         CheckedDesign after = before.after(banned(onHosts(), "node1", "node2").design());
 
         assertThat(ChangeGuard.ofChange(before, after).prices()).isEmpty();
-        assertThat(ChangeGuard.ofAdvice(before, after).prices()).extracting(Price::kind).contains(Kind.WORSE_FAILURE);
+        assertThat(ChangeGuard.ofAdvice(before, before, after).prices()).extracting(Price::kind).contains(Kind.WORSE_FAILURE);
     }
 
     @Test
     void adviceMustNotMakeTheFailureOfAPortWorse() throws IOException, UnusableFileException {
         CheckedDesign before = DesignCheck.of(new Checker(Rules.standard()), saved("one-port-ping"));
 
-        assertThat(ChangeGuard.ofAdvice(before, before.after(saved("one-port"))).prices()).extracting(Price::kind)
+        assertThat(ChangeGuard.ofAdvice(before, before, before.after(saved("one-port"))).prices()).extracting(Price::kind)
                 .contains(Kind.WORSE_FAILURE);
     }
 

@@ -1,0 +1,79 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
+
+/// Finds the steps of a plan that its later steps may have made needless. Only another search proves that.
+final class NeedlessSteps {
+
+    private NeedlessSteps() {
+    }
+
+    static List<Advice> suspectedIn(Plan plan) {
+        List<Advice> steps = plan.advice();
+        List<Advice> suspected = new ArrayList<>();
+        for (int i = 0; i < steps.size() - 1; i++) {
+            Advice step = steps.get(i);
+            Design finished = steps.getLast().after().design();
+            boolean buys = cost(step, step) > 0;
+            if (buys ? isCuredWithoutHardware(step, finished) : isReworked(step, finished)) {
+                suspected.add(step);
+            }
+        }
+        return suspected;
+    }
+
+    /// A free change can merely shift a weakness to a failure that is missed anyway. A later step then changes its hardware again.
+    private static boolean isReworked(Advice step, Design finished) {
+        Optional<PhysicalElement> object = step.after().design().topology().find(step.element(), PhysicalElement.class);
+        return object.isPresent() && !object.equals(finished.topology().find(step.element(), PhysicalElement.class));
+    }
+
+    private static boolean isCuredWithoutHardware(Advice step, Design finished) {
+        Topology before = step.before().design().topology();
+        List<ElementId> bought = new ArrayList<>();
+        List<PhysicalElement> restored = new ArrayList<>();
+        for (PhysicalElement object : step.after().design().topology().all(PhysicalElement.class).toList()) {
+            Optional<PhysicalElement> earlier = before.find(object.id(), PhysicalElement.class);
+            Optional<PhysicalElement> last = finished.topology().find(object.id(), PhysicalElement.class);
+            if (earlier.isEmpty()) {
+                last.ifPresent(_ -> bought.add(object.id()));
+            } else if (!earlier.get().equals(object) && last.equals(Optional.of(object))) {
+                restored.add(earlier.get());
+            }
+        }
+        Design without = Edit.put("", restored).then(Edit.remove("", bought)).apply(finished);
+        Facts facts = step.before().after(without).facts();
+        return step.weakness().symptoms().stream().allMatch(symptom -> symptom.replay(facts).isEmpty());
+    }
+
+    /// Whether a plan has fewer purchases or changes than another one for the same question, and is no worse in safety or what it leaves
+    /// open.
+    static boolean isLeaner(Plan plan, Plan other) {
+        if (plan.advice().isEmpty() || (other.isComplete() && !plan.isComplete()) || (plan.isUnsafe() && !other.isUnsafe())
+                || openCount(plan) > openCount(other)) {
+            return false;
+        }
+        long saving = cost(other.advice().getFirst(), other.advice().getLast()) - cost(plan.advice().getFirst(), plan.advice().getLast());
+        return saving > 0 || (saving == 0 && changeCount(plan) < changeCount(other));
+    }
+
+    private static int openCount(Plan plan) {
+        return plan.proposals().size() - plan.advice().size();
+    }
+
+    private static int changeCount(Plan plan) {
+        return plan.advice().stream().mapToInt(each -> each.changes().size()).sum();
+    }
+
+    private static long cost(Advice first, Advice last) {
+        return NeededHardware.weight(first.before().design().topology(), last.after().design().topology());
+    }
+}
