@@ -3,34 +3,59 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.ElementId;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Changes that were simulated to cure a weakness.
 ///
-/// @param changes imperatives without a full stop, in their order
-/// @param edit    all changes as one step
-/// @param element the object to look at; empty: the cluster as a whole
-/// @param before  the design that the edit is for
-/// @param after   its result
-public record Advice(Weakness weakness, List<String> changes, Edit edit, Optional<ElementId> element, Promise promise, AdvicePrice price,
-        CheckedDesign before, CheckedDesign after) implements Proposal {
+/// @param changes      the names of the cures that the search has combined. Users read the instructions
+/// @param cure         all of them as one edit. Users apply [#edit]
+/// @param element      the object to look at; empty: the cluster as a whole
+/// @param before       the design that the edit is for
+/// @param after        its result
+/// @param instructions the difference between these two
+public record Advice(Weakness weakness, List<String> changes, Edit cure, Optional<ElementId> element, Promise promise, AdvicePrice price,
+        CheckedDesign before, CheckedDesign after, Instructions instructions) implements Proposal {
 
-    static final String MARK = " (unsafe)";
+    private static final String MARK = " (unsafe)";
+
+    Advice(Weakness weakness, List<String> changes, Edit cure, Optional<ElementId> element, Promise promise, AdvicePrice price,
+            CheckedDesign before, CheckedDesign after) {
+        this(weakness, changes, cure, element, promise, price, before, after, Instructions.between(before.design(), after.design()));
+    }
 
     /// Unsafe advice is given only if no safe change was found.
     public boolean isUnsafe() {
         return price.drawbacks().stream().anyMatch(Price::isUnsafe);
     }
 
-    /// Names all changes, with the mark if they are unsafe.
+    /// Returns the edit that every front end applies. It also saves the purchases, the manual work and any risk as tasks.
+    public Edit edit() {
+        return Edit.of(label(), design -> OpenWork.saved(this, cure.apply(design))).assuming(cure.assumed());
+    }
+
+    /// Names the change in one line, with the mark if it is unsafe.
     public String label() {
-        return edit.label() + (isUnsafe() ? MARK : "");
+        return label(instructions.all(), isUnsafe());
+    }
+
+    static String label(List<String> instructions, boolean isUnsafe) {
+        int more = instructions.size() - 1;
+        return instructions.getFirst() + (more == 0 ? "" : ", and " + Count.of(more, "more change")) + (isUnsafe ? MARK : "");
+    }
+
+    /// Installing hardware is unsafe only if the advice does nothing else.
+    List<String> unsafeInstructions() {
+        List<String> configuration = instructions.configuration();
+        return !isUnsafe() ? List.of() : configuration.isEmpty() ? instructions.hardware() : configuration;
     }
 
     /// Returns the missing facts about existing objects, which the user can state before the change.
@@ -49,19 +74,18 @@ public record Advice(Weakness weakness, List<String> changes, Edit edit, Optiona
             lines.add(new Line(Role.QUESTION, "First specify the %s of %s. The advice holds only if %s."
                     .formatted(alike.fact().label(), alike.objects(), alike.clause())));
         }
-        changes.forEach(change -> lines.add(new Line(Role.CHANGE, change + (isUnsafe() ? MARK : "") + ".")));
-        price.drawbacks().stream().filter(Price::isUnsafe).forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
-        if (isUnsafe()) {
-            lines.add(new Line(Role.DETAIL, "No safe change was found. Consider accepting the risk instead."));
+        if (!price.purchases().isEmpty()) {
+            lines.add(Line.buying(price.purchases()));
         }
+        List<String> unsafe = unsafeInstructions();
+        instructions.all().forEach(each -> lines.add(new Line(Role.CHANGE, each + (unsafe.contains(each) ? MARK : "") + ".")));
+        price.drawbacks().stream().filter(Price::isUnsafe).forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         detail("Result", List.of(promise.text()), lines);
         List<Assumption> ofNewObjects = promise.conditions().stream().filter(each -> !isAboutExistingObject(each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? List.of() : List.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."), lines);
-        if (!price.purchases().isEmpty()) {
-            lines.add(new Line(Role.PURCHASE, "Buy: %s.".formatted(Names.listed(price.purchases()))));
-        }
         detail("Interruption", price.interruptions(), lines);
         detail("Manual work", price.manualWork(), lines);
+        Assumed.said(cure.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));
         price.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         detail("Still after this failure", price.remainingHarm().stream().toList(), lines);
         return lines;

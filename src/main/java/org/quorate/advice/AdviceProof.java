@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
@@ -17,7 +16,6 @@ import org.quorate.diff.Interruptions;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.safety.ChangeGuard;
@@ -64,8 +62,7 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
-        List<String> manualWork = Stream.concat(changed.candidates().flatMap(each -> each.manualWork().stream()).distinct(),
-                Assumed.said(edit.assumed()).stream()).toList();
+        List<String> manualWork = changed.candidates().flatMap(each -> each.manualWork().stream()).distinct().toList();
         AdvicePrice price = new AdvicePrice(NeededHardware.between(before.topology(), changed.design().topology()),
                 Interruptions.ofProposal(before, edit.apply(before), unchanged.facts().observed(), false), manualWork, guard.prices(),
                 remainingHarm(changed.facts()));

@@ -71,7 +71,7 @@ final class AdviceSearch {
         this.weakness = weakness;
         this.unchanged = unchanged;
         proof = new AdviceProof(aim, weakness, start, unchanged);
-        obstacles = new Obstacles(weakness, unchanged.facts(), rules);
+        obstacles = new Obstacles(weakness, unchanged, rules);
     }
 
     Proposal run() {

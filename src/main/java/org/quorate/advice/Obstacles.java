@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.advice.ChangedDesign.Change;
-import org.quorate.analysis.Facts;
+import org.quorate.diff.instructions.Instructions;
 import org.quorate.rules.Rules;
 import org.quorate.rules.goals.CauseCase;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.cause.CauseChain;
+import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
 import org.quorate.text.Markdown;
 
@@ -20,16 +21,16 @@ final class Obstacles {
     private static final int MOST_CAUSES = 4;
 
     private final Weakness weakness;
-    private final Facts facts;
+    private final CheckedDesign unchanged;
     private final Rules rules;
     /// The longest sequence of causes of different kinds that the cures of one combination have revealed.
     private List<CauseChain> deepest;
     private final Map<List<Change>, List<CauseChain>> revealed = new HashMap<>();
     private Optional<String> rejected = Optional.empty();
 
-    Obstacles(Weakness weakness, Facts facts, Rules rules) {
+    Obstacles(Weakness weakness, CheckedDesign unchanged, Rules rules) {
         this.weakness = weakness;
-        this.facts = facts;
+        this.unchanged = unchanged;
         this.rules = rules;
         deepest = List.of(weakness.cause());
     }
@@ -51,16 +52,19 @@ final class Obstacles {
     }
 
     void reject(ChangedDesign design, Price objection) {
-        rejected = rejected.or(() -> Optional.of("Rejected: %s. %s".formatted(design.edit().label(), objection.text())));
+        if (rejected.isEmpty()) {
+            String change = String.join(". ", Instructions.between(unchanged.design(), design.design()).all());
+            rejected = Optional.of("Rejected change: %s. Reason: %s".formatted(change, objection.text()));
+        }
     }
 
     /// @param isComplete false if the search has reached its limit
     NoAdvice noAdvice(boolean isComplete) {
         List<String> reasons = new ArrayList<>();
         for (CauseChain cause : deepest) {
-            String cure = rules.page(GoalMiss.RULE).flatMap(page -> page.fixOfCase(CauseCase.of(facts, cause.root(), false)))
+            String cure = rules.page(GoalMiss.RULE).flatMap(page -> page.fixOfCase(CauseCase.of(unchanged.facts(), cause.root(), false)))
                     .map(Markdown::plain).orElse("");
-            reasons.add(reasons.isEmpty() ? "Not proved: " + cure : "Behind that: %s %s".formatted(cause.summary(), cure));
+            reasons.add((reasons.isEmpty() ? "" : "Further cause: " + cause.summary() + " ") + "Possible fix: " + cure);
         }
         rejected.ifPresent(reasons::add);
         if (!isComplete) {

@@ -2,6 +2,7 @@ package org.quorate.advice;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.quorate.text.Names;
 
 /// The advisor's answer for one weakness.
 public sealed interface Proposal permits Advice, NoAdvice {
@@ -11,7 +12,12 @@ public sealed interface Proposal permits Advice, NoAdvice {
     /// Returns the text that every front end shows, after the description of the weakness.
     List<Line> lines();
 
-    record Line(Role role, String text) {}
+    record Line(Role role, String text) {
+
+        static Line buying(List<String> purchases) {
+            return new Line(Role.PURCHASE, "Buy: %s.".formatted(Names.listed(purchases)));
+        }
+    }
 
     enum Role {
         /// a fact that the advice depends on, and that the design does not state

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.advice.Advice;
+import org.quorate.model.RiskTasks;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
@@ -21,7 +22,8 @@ import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Sentence;
 
-/// Lists what must be decided before sign-off: missed goals, failed scenarios, conditions, unknown verdicts, and outages without a goal.
+/// Lists what must be decided before sign-off: recorded risks, missed goals, failed scenarios, conditions, unknown verdicts, and outages
+/// without a goal.
 final class Decisions {
 
     private static final int MOST_ROWS = 20;
@@ -42,6 +44,7 @@ final class Decisions {
         this.review = review;
         this.results = results;
         words = new FailureWords(review, results);
+        RiskTasks.risks(review.design().info()).forEach(risk -> add(Sign.WARNING, "Recorded risk", risk, ""));
         addMissedGoals();
         addScenarios();
         addConditions();

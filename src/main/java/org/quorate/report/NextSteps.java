@@ -36,6 +36,10 @@ final class NextSteps {
         if (decisions > 0) {
             steps.add("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")));
         }
+        int tasks = Checklist.dueTasks(review).size();
+        if (tasks > 0) {
+            steps.add("Do the %s under %s.".formatted(Count.form(tasks, "task", tasks + " tasks"), Checklist.OPEN_TASKS));
+        }
         corosync().ifPresent(steps::add);
         if (review.uncompared().isPresent()) {
             steps.add("Compare the design with all files of the cluster.");

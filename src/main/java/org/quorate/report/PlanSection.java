@@ -26,19 +26,21 @@ final class PlanSection {
                     .of(new FirstPage.Section(TITLE, table, "decide", "Run quorate fix --ask to see the plan for this large design."));
         }
         Plan plan = advisor.forGoals();
+        plan.summary().ifPresent(summary -> table.row("", "The whole plan", Html.of("b", summary)));
+        int number = 0;
         for (Proposal proposal : plan.proposals()) {
-            table.row(Table.number(Integer.toString(table.size() + 1)), proposal.weakness().description(),
-                    proposal.lines().stream().map(PlanSection::html).toList());
+            table.row(Table.number(Integer.toString(++number)), proposal.weakness().description(),
+                    plan.lines(proposal).stream().map(PlanSection::html).toList());
         }
-        return Optional.of(new FirstPage.Section(TITLE, table, "decide", plan.summary().orElse("")));
+        return Optional.of(new FirstPage.Section(TITLE, table, "decide", ""));
     }
 
     private static Html html(Proposal.Line line) {
         return switch (line.role()) {
             case QUESTION -> Html.of("div", Sign.UNKNOWN.html(), line.text() + " ");
-            case CHANGE -> Html.of("div", Html.of("b", line.text() + " "));
+            case PURCHASE, CHANGE -> Html.of("div", Html.of("b", line.text() + " "));
             case WARNING -> Html.of("div", Sign.WARNING.html(), line.text() + " ");
-            case PURCHASE, DETAIL -> Html.of("small", line.text() + " ");
+            case DETAIL -> Html.of("small", line.text() + " ");
         };
     }
 }

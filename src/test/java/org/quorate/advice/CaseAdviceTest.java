@@ -27,34 +27,36 @@ class CaseAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            advice/guests-too-big         | Add 16 GiB of memory (hv_memory) to each of oak1 to oak3 \
-            (by size, 1 more host like oak2 would also do)
-            advice/remote-on-admin-switch | Connect to fern1 and fern2 through their bonded addresses on lan (10.71.0.21 and 10.71.0.22)
-            advice/db-async               | Replicate stock-ha synchronously, and add a synchronous standby of stock-ha on oak3
+            advice/guests-too-big         | Add 16 GiB of memory to each of oak1 to oak3. Set utilization hv_memory=81920 on oak1 to oak3
+            advice/remote-on-admin-switch | Set server=10.71.0.21 on fern1. Set server=10.71.0.22 on fern2
+            advice/db-async               | Replicate stock-ha to oak2 (synchronous). Add a replica of stock-ha on oak3 (synchronous). \
+            Remove the constraint not-on-third. Set clone-max=3 on stock-ha
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
-            advice/fence-copied           | Change fern1 to fern2 in pcmk_host_list of fence-fern2
-            advice/shop-one-array         | Mirror san-1 to a second array in rack-2
+            advice/fence-copied           | Set pcmk_host_list=fern2 on fence-fern2
+            advice/shop-one-array         | Add the array san-1-2 in rack-2. Mirror san-1 to san-1-2
             advice/disk-in-host           | Move the disks of erp from kvm1-ssd to netapp
-            advice/rings-on-one-switch    | Move one hb0 cable of kvm1, kvm2 and kvm3 from swa to swb
-            advice/pinned-connections     | Also allow the connections to app1 and app2 on kvm2 and kvm3
+            advice/rings-on-one-switch    | Move one hb0 cable of each host from swa to swb
+            advice/pinned-connections     | Remove the constraints avoid-app1-on-kvm2, avoid-app1-on-kvm3, avoid-app2-on-kvm2 \
+            and avoid-app2-on-kvm3
             verdicts/pair-lun-one-host    | Map volume stock of shelf to fern2
             verdicts/guest-before-mount   | Start vm-moss3 after images-clone
             """)
     void theOnlyAdviceCuresTheCause(String name, String label) throws IOException {
-        assertThat(Advise.goals(read(name)).edit().orElseThrow().label()).isEqualTo(label);
+        assertThat(Advise.goals(read(name)).advice()).singleElement()
+                .satisfies(advice -> assertThat(String.join(". ", advice.instructions().all())).isEqualTo(label));
     }
 
     @Test
     void aSiteThatClientsReachThroughAnotherGetsAGatewayAndNoSwitch() throws IOException {
         Advice advice = Advise.first(read("advice/clients-behind-one-site"));
 
-        assertThat(advice.label()).contains("kiel its own gateway");
+        assertThat(advice.text()).contains("kiel its own gateway");
         assertThat(advice.price().purchases()).contains("1 gateway").noneMatch(each -> each.contains("switch"));
     }
 
     @Test
     void aSwitchThatCarriesTheNetworkIsUsedBeforeOneIsBought() throws IOException {
-        assertThat(Advise.first(read("advice/remotes-on-one-switch")).price().purchases()).containsExactly("1 port");
+        assertThat(Advise.first(read("advice/remotes-on-one-switch")).price().purchases()).containsExactly("1 network port", "1 network cable");
     }
 
     @Test
@@ -91,7 +93,7 @@ class CaseAdviceTest {
         assertThat(advice.changes()).satisfiesExactly(
                 first -> assertThat(first).isEqualTo("Add a quorum device (ffsplit) in a separate site"),
                 second -> assertThat(second).startsWith("Enable watchdog fencing for all cluster nodes ("));
-        assertThat(advice.text()).contains("Buy: 1 site, 4 watchdogs and 1 qnetd host.",
+        assertThat(advice.text()).contains("Buy: 1 site, 1 qnetd host and 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
         assertThat(List.of(Advise.scenario(ship, "engine"), Advise.finding(ship, "DOM-01")))

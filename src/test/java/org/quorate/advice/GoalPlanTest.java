@@ -33,10 +33,10 @@ class GoalPlanTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            san-one-switch    | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 ports]
-            san-one-switch    | STORAGE | Mirror array to a second array                   | [1 array, 1 port, 2 power connections]
+            san-one-switch    | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 network ports, 4 network cables]
+            san-one-switch    | STORAGE | Mirror array to a second array                   | [1 storage array, 1 network cable]
             qnetd-behind-room | SITE    | Add a direct site link between room-b and room-c | [1 site link]
-            qnetd-by-address  | HOST    | Move arbiter to a separate host                  | [1 host, 2 ports, 2 power connections]
+            qnetd-by-address  | HOST    | Move arbiter to a separate host                  | [1 server, 2 network cables]
             """)
     void oneChangeMeetsTheGoal(String file, FailureKind kind, String change, String hardware) {
         Advice found = Advise.first(requiring(read(file), kind));
@@ -62,8 +62,7 @@ class GoalPlanTest {
 
         assertThat(found.changes()).hasSize(4);
         assertThat(found.isUnsafe()).as("the fourth change cures the failure of the new switch").isFalse();
-        assertThat(found.price().purchases()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port",
-                "4 power connections");
+        assertThat(found.price().purchases()).containsExactly("1 site", "1 storage array", "1 switch", "2 site links", "1 network cable");
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
         assertThat(found.questions()).containsAll(cell.conditions());
         assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b", "array-a");
@@ -151,7 +150,7 @@ class GoalPlanTest {
     void anArrayWithOnePowerSupplyGetsASecondOneAndNoMirror() throws Exception {
         String text = Files.readString(Path.of("samples/three-nodes-by-hand.yaml")).replace(", {source: feed-b}]\n", "]\n");
 
-        assertThat(Advise.first(DesignText.parse("design.yaml", text).design()).text()).contains("Add a second power supply to array")
+        assertThat(Advise.first(DesignText.parse("design.yaml", text).design()).text()).contains("Connect a second power supply of array")
                 .doesNotContain("Mirror");
     }
 
@@ -160,7 +159,7 @@ class GoalPlanTest {
         Design design = read("witness-in-room");
         Plan plan = Advise.goals(design);
 
-        assertThat(plan.edit().orElseThrow().label()).contains("the qnetd host witness to gatehouse");
+        assertThat(plan.advice()).anyMatch(advice -> advice.text().contains("Move witness to gatehouse"));
         assertThat(plan.questions()).extracting(Assumption::fact).containsOnly(MissingFact.SWITCHES);
         AdviceLawTest.assertPromisesAreKept(design, plan);
     }

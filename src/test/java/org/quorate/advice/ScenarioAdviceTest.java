@@ -118,36 +118,36 @@ class ScenarioAdviceTest {
 
     static Stream<Arguments> remedies() {
         return Stream.of(
-                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) in a separate rack"),
+                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add the rack qnetd-rack. Add a quorum device (ffsplit) in qnetd-rack"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C"),
                 row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
                         .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Enable watchdog fencing for r1 (fence_watchdog)"),
                 row("a watchdog where there is none", web(3), "fence-node1 host1",
-                        "Enable watchdog fencing for all cluster nodes (diskless SBD, stonith-watchdog-timeout)"),
+                        "Enable watchdog fencing for all cluster nodes (diskless SBD)"),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
-                        "Add pdu as a fencing level of node1"),
+                        "Fence node1 through the PDU outlets (pdu) as the last level"),
                 row("the cause is cured, not the wait for it", five(), "host1 host2", "Enable watchdog fencing"),
-                row("power for the host", powered(), "A", "Add a second power supply to host1, connected to B"),
-                row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Connect power supply 2 of host1 to pdu2"),
+                row("power for the host", powered(), "A", "Connect a second power supply of host1 to B"),
+                row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Move one power cord of host1 to pdu2"),
                 row("power for a switch", net().feed("A").feed("B").change(Switch.class, "sw", each -> each.withSupplies(List.of(
                         new PowerSupply(Optional.of(Designs.id("A")),
-                        Optional.empty())))), "A", "Add a second power supply to sw, connected to B"),
-                row("another rack", watched(racks("A", "B", "B").rack("C")), "B", "Move node2 to C"),
-                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Move node2 to a separate rack"),
+                        Optional.empty())))), "A", "Connect a second power supply of sw to B"),
+                row("another rack", watched(racks("A", "B", "B").rack("C")), "B", "Move host2 to C"),
+                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Add the rack new-rack. Move host2 to new-rack"),
                 row("a third site that is drawn", watched(spread("X", "Y", "Y").site("Z")), "Y", "Add a quorum device (lms) in Z"),
-                row("who is shot at later survives", web(2), "split:node1/node2", "Set pcmk_delay_base=10s on fence-node1, so that node1 wins a fence race"),
+                row("who is shot at later survives", web(2), "split:node1/node2", "Set pcmk_delay_base=10s on fence-node1"),
                 row("a link over another network", twoNets("sw-m"), "sw", "Add Corosync link 1 on network m"),
-                row("a second switch", net(), "sw", "Add a second switch for ring0"),
+                row("a second switch", net(), "sw", "Connect a second ring0 port of each host to sw"),
                 row("one of two links on another switch", twoNets("sw").switches("sw-m", "m").link(1, "m"), "sw",
-                        "Move one m cable of host1, host2 and host3 from sw to sw-m"),
+                        "Move one m cable of each host from sw to sw-m"),
                 row("a line between sites", sites().resource("web").confine("web", "node3"), "X-Y", "Add a second site link between X and Y"),
-                row("the controller that no device uses", controlled(), "apc host1", "Fence node1 through the BMC of host1 (fence_ipmilan)"),
+                row("the controller that no device uses", controlled(), "apc host1", "Fence node1 through the BMC"),
                 row("the outlets that no device uses", outlets(), "fence-node1 host1",
-                        "Fence node1 through the outlets of pdu1 and pdu2 (fence_apc_snmp)"),
-                row("room for a service", full("utilization"), "host3", "Add 952 units of memory to each of node1 to node3"),
-                row("another remote node", confined(), "r1-host", "Also allow backup on r2 (add a location constraint)"),
+                        "Fence node1 through the PDU outlets"),
+                row("room for a service", full("utilization"), "host3", "Set utilization memory=3000 on node1 to node3"),
+                row("another remote node", confined(), "r1-host", "Allow backup on r2"),
                 row("without the ban", Designs.cluster().hosts(2).fenceEach().resource("web").location("web", "node2", "-INFINITY"), "host1",
-                        "Also allow web on node2 (remove loc-web-node2)"));
+                        "Remove the constraint loc-web-node2"));
     }
 
     static Stream<Arguments> nonsense() {

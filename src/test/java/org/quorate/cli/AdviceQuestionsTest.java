@@ -27,7 +27,7 @@ class AdviceQuestionsTest {
     void oneAnswerAppliesAllChanges(@TempDir Path folder) throws IOException {
         String design = copy(folder);
 
-        assertThat(Answer.typing("1\n", "fix", design, "GOAL-01", "--ask").err()).contains("1 array, 1 switch")
+        assertThat(Answer.typing("1\n", "fix", design, "GOAL-01", "--ask").err()).contains("1 storage array, 1 switch")
                 .containsOnlyOnce("Your choice");
         assertThat(missed(design)).isEmpty();
     }

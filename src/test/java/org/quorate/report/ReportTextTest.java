@@ -90,7 +90,7 @@ class ReportTextTest {
                 .contains("Required decisions", "the cluster has no quorum", "Tolerated failures", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
                         "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
-                        "Add a second switch for ring0", "Buy: 1 switch")
+                        "Add the switch", "Buy: 1 switch")
                 .doesNotContain("Required fixes, worst first", "Outages in the current design");
     }
 

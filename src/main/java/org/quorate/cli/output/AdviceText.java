@@ -27,7 +27,7 @@ public record AdviceText(TextOutput out) {
         plan.summary().ifPresent(out::line);
         for (int i = 0; i < plan.proposals().size(); i++) {
             out.field("%3d. ".formatted(i + 1), plan.proposals().get(i).weakness().description());
-            plan.proposals().get(i).lines().forEach(line -> out.field(INDENT, line.text()));
+            plan.lines(plan.proposals().get(i)).forEach(line -> out.field(INDENT, line.text()));
         }
         if (!plan.advice().isEmpty()) {
             out.line(Style.DIM, "Apply it with quorate fix --ask.");
@@ -40,9 +40,9 @@ public record AdviceText(TextOutput out) {
         out.line(rule + " " + proposal.weakness().description());
         String number = "  1  ";
         for (Proposal.Line line : proposal.lines()) {
-            boolean isChoice = proposal instanceof Advice && line.role() == Proposal.Role.CHANGE;
+            boolean isChoice = proposal instanceof Advice && (line.role() == Proposal.Role.PURCHASE || line.role() == Proposal.Role.CHANGE);
             out.field(isChoice ? number : INDENT, line.text());
-            number = isChoice ? "   + " : number;
+            number = isChoice ? INDENT : number;
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.OutsideTask;
 import org.quorate.rules.Cause;
 import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalSummary;
@@ -125,6 +126,7 @@ public final class CheckText {
                 printAssumedSizes(design);
             }
             printWorstFirst(design);
+            printTasks(design);
             out.paragraph();
             new SkippedRulesText(design, shortfall, out).printUndecided();
             design.goals().timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
@@ -146,6 +148,22 @@ public final class CheckText {
         new FindingsText(design, out).print();
         if (worse.isEmpty()) {
             design.ifNothingElse().ifPresent(whole -> printConditional(design, whole, "these findings also apply:"));
+        }
+    }
+
+    /// Tasks change neither the verdict nor the exit code.
+    private void printTasks(Checked design) {
+        List<OutsideTask> tasks = design.design().info().tasks();
+        if (tasks.isEmpty()) {
+            return;
+        }
+        List<OutsideTask> shown = tasks.stream().filter(task -> out.isVerbose() || task.when() == OutsideTask.When.BEFORE).toList();
+        out.paragraph();
+        out.line(Style.BOLD, "To do outside the cluster (remove finished tasks from design.outside):");
+        shown.forEach(task -> out.field("  - ", task.text()));
+        int later = tasks.size() - shown.size();
+        if (later > 0) {
+            out.field("  ", "%s due during or after the deployment. See --verbose.".formatted(Count.of(later, "task is", "tasks are")));
         }
     }
 

@@ -49,7 +49,7 @@ final class UnjudgedFoot extends HBox {
         reasons.widthProperty().subscribe(this::showReasons);
         setMinHeight(USE_PREF_SIZE);
         HBox.setHgrow(reasons, Priority.ALWAYS);
-        getChildren().addAll(Icons.of("mdi2h-help-circle-outline", "unknown-icon"), count, reasons, tell);
+        getChildren().addAll(Icons.of("mdi2h-help-circle-outline", "unknown-icon"), count, reasons, tell, new OpenTasksLink(session));
     }
 
     void show(Judged judged) {

@@ -1,7 +1,6 @@
 package org.quorate.app.widget.finding;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ public final class PlanLabels {
         plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary, "strong")));
         if (plan.proposals().size() == 1) {
             plan.proposals().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
-                    .sorted(Comparator.comparing(line -> line.role() != Proposal.Role.PURCHASE)).forEach(line -> labels.add(label(line)));
+                    .forEach(line -> labels.add(label(line)));
         }
         return labels;
     }
@@ -45,7 +44,7 @@ public final class PlanLabels {
             if (isNumbered) {
                 labels.add(Labels.wrapped((i + 1) + ". " + proposal.weakness().description()));
             }
-            proposal.lines().stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
+            plan.lines(proposal).stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
         }
         return labels;
     }

@@ -447,6 +447,20 @@ class ProblemsPanelTest {
     }
 
     @Test
+    void theFootCountsOpenTasksAndRemovesThoseThatAreDone(TestWindow window) throws Exception {
+        window.open(Design.EMPTY.withInfo(Design.EMPTY.info().withOutside(List.of("Buy 1 switch."))));
+        Frames.until(() -> window.lookup("#unjudged").query().isVisible());
+        Hyperlink link = window.lookup("#open-tasks").queryAs(Hyperlink.class);
+        assertThat(link.getText()).isEqualTo("1 open task");
+        window.fire("#open-tasks");
+        assertThat(window.labels(".telling .label")).contains("Buy 1 switch.");
+        window.fire(".remove-task");
+        assertThat(window.design().info().tasks()).isEmpty();
+        assertThat(link.isVisible()).isFalse();
+        Frames.after(() -> window.lookup(".telling").query().getScene().getWindow().hide());
+    }
+
+    @Test
     void theyCanBeGroupedByObjectAndByRule(TestWindow window) throws Exception {
         review(window);
         ComboBox<Grouping> grouping = window.lookup("#problem-grouping").queryComboBox();

@@ -93,7 +93,7 @@ public final class ScenarioAdvice {
     private static List<Hint> hints(Plan plan) {
         List<Hint> hints = new ArrayList<>();
         for (Proposal proposal : plan.proposals()) {
-            List<Line> lines = new ArrayList<>(proposal.lines());
+            List<Line> lines = new ArrayList<>(plan.lines(proposal));
             if (plan.proposals().size() > 1 || proposal instanceof NoAdvice) {
                 lines.addFirst(new Line(Role.DETAIL, proposal.weakness().description()));
             }

@@ -1,0 +1,140 @@
+package org.quorate.diff.instructions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Node;
+import org.quorate.diff.instructions.Delta.Changed;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
+
+/// Describes new sites and racks, and what is installed in them, moved or enlarged.
+record PlaceInstructions(Delta delta) {
+
+    List<String> ofSitesAndRacks() {
+        List<String> sentences = new ArrayList<>();
+        List<SiteLink> links = new ArrayList<>(delta.added(SiteLink.class));
+        delta.cover(links);
+        for (Site site : delta.added(Site.class)) {
+            List<SiteLink> own = links.stream().filter(link -> ends(link).contains(site.id())).toList();
+            links.removeAll(own);
+            List<ElementId> others = own.stream().flatMap(link -> ends(link).stream()).filter(id -> !id.equals(site.id())).toList();
+            sentences.add("Add the site " + site.name() + (others.isEmpty() ? "" : ", linked to " + delta.namesOf(others)));
+            delta.cover(site.id());
+        }
+        for (SiteLink link : links) {
+            boolean isSecond = delta.before().all(SiteLink.class).anyMatch(old -> ends(old).containsAll(ends(link)));
+            sentences.add("Add a %s site link between %s".formatted(isSecond ? "second" : "direct", delta.namesOf(ends(link))));
+        }
+        Sentences others = new Sentences();
+        for (Changed<Site> site : delta.changed(Site.class)) {
+            if (site.now().gateway().orElse(false) && !site.old().gateway().orElse(false)) {
+                others.add("Give", site.now(), " its own gateway to the clients");
+            }
+        }
+        delta.added(Rack.class).forEach(rack -> others.add("Add the rack", rack, delta.in(rack.site())));
+        sentences.addAll(others.cover(delta, Delta::names));
+        return sentences;
+    }
+
+    private static List<ElementId> ends(SiteLink link) {
+        return List.of(link.from(), link.to());
+    }
+
+    List<String> ofEquipment() {
+        List<String> sentences = new ArrayList<>();
+        List<Node> nodes = delta.addedNodes();
+        for (Node node : nodes) {
+            Optional<Machine> machine = delta.after().find(node.machine(), Machine.class);
+            sentences.add("Add the %s %s%s".formatted(node.kind().term(), node.name(), machine.map(this::onMachine).orElse("")));
+            delta.cover(node.element());
+            node.machine().ifPresent(delta::cover);
+        }
+        for (Equipment added : delta.added(Equipment.class)) {
+            if (!delta.isCovered(added.id())) {
+                sentences.add("Add the %s %s%s".formatted(noun(added), added.name(), installed(added)));
+                delta.cover(added.id());
+            }
+        }
+        Sentences moves = new Sentences();
+        for (Changed<PhysicalElement> change : delta.changed(PhysicalElement.class)) {
+            if (delta.isMoved(change)) {
+                PlaceTree.place(change.now()).ifPresent(place -> moves.add("Move", change.now(), " to " + delta.name(place)));
+            }
+        }
+        sentences.addAll(moves.cover(delta, Delta::names));
+        sentences.addAll(ofUpgrades());
+        return sentences;
+    }
+
+    private String onMachine(Machine machine) {
+        if (!delta.isNew(machine.id())) {
+            return " on " + machine.name();
+        }
+        return machine instanceof Host host ? " on a new server" + installed(host) : " in a new VM" + delta.in(PlaceTree.place(machine));
+    }
+
+    private String noun(Equipment equipment) {
+        return switch (equipment) {
+            case Host _ -> "server";
+            case Switch _ -> "switch";
+            case SharedStorage storage -> PlaceTree.of(delta.after()).isInMachine(storage) ? "local disk" : "array";
+        };
+    }
+
+    /// Returns ` in rack-1, powered by pdu-1 and pdu-2`.
+    private String installed(Equipment equipment) {
+        List<ElementId> sources = equipment.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
+        return delta.in(equipment.place()) + (sources.isEmpty() ? "" : ", powered by " + delta.namesOf(sources));
+    }
+
+    private List<String> ofUpgrades() {
+        Sentences upgrades = new Sentences();
+        for (Changed<Host> host : delta.changed(Host.class)) {
+            int memory = growth(host.old().memory(), host.now().memory());
+            if (memory > 0) {
+                upgrades.add("Add %s of memory to".formatted(new MemorySize(memory)), host.now(), "");
+            }
+            int cores = growth(host.old().cores(), host.now().cores());
+            if (cores > 0) {
+                upgrades.add("Add %s to".formatted(Count.of(cores, "CPU core")), host.now(), "");
+            }
+        }
+        return upgrades.cover(delta, hosts -> (hosts.size() > 1 ? "each of " : "") + Delta.names(hosts));
+    }
+
+    private static int growth(Optional<Integer> old, Optional<Integer> now) {
+        return old.isPresent() && now.isPresent() ? now.get() - old.get() : 0;
+    }
+
+    List<String> ofQuorumDevice() {
+        List<String> sentences = new ArrayList<>();
+        for (QuorumDevice device : delta.added(QuorumDevice.class)) {
+            String place = device.place().isPresent() ? delta.in(device.place()) : " in a separate location";
+            sentences.add("Add a quorum device (%s)%s".formatted(device.algorithm().orElse("ffsplit"), place));
+        }
+        for (Changed<QuorumDevice> device : delta.changed(QuorumDevice.class)) {
+            Optional<ElementId> place = device.now().place();
+            boolean isOnSameHost = device.old().host().equals(device.now().host());
+            if (!isOnSameHost) {
+                sentences.add("Run %s on a new qnetd host%s".formatted(device.now().name(), delta.in(place)));
+            } else if (delta.isMoved(device) && delta.after().find(place, Machine.class).isEmpty()) {
+                sentences.add("Run the qnetd host %s%s".formatted(device.now().name(), delta.in(place)));
+            }
+        }
+        delta.after().quorumDevice().ifPresent(device -> delta.cover(device.id()));
+        return sentences;
+    }
+}

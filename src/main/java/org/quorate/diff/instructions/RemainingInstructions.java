@@ -1,0 +1,249 @@
+package org.quorate.diff.instructions;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.diff.instructions.Delta.Changed;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectChange.Kind;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.ObjectKey.Type;
+import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
+import org.quorate.model.Clone;
+import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Constraint;
+import org.quorate.model.Corosync;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.OrderConstraint;
+import org.quorate.model.Primitive;
+import org.quorate.model.Replica;
+import org.quorate.model.Resource;
+import org.quorate.model.Sbd;
+import org.quorate.model.Score;
+import org.quorate.model.Term;
+import org.quorate.model.Topology;
+import org.quorate.text.Count;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// Describes the objects that no other instruction has covered: resources, constraints and settings.
+///
+/// @param changes all that differ
+record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
+
+    /// More values, or longer ones, are only named.
+    private static final int MOST_VALUES = 3;
+    private static final int LONGEST_VALUE = 40;
+
+    List<String> ofHardware() {
+        Stream<ObjectChange> hardware = open().filter(change -> change.key().type() == Type.HARDWARE);
+        return hardware.map(RemainingInstructions::general).toList();
+    }
+
+    List<String> ofConfiguration() {
+        List<String> sentences = new ArrayList<>(ofNewResources());
+        sentences.addAll(ofNewConstraints());
+        sentences.addAll(ofReplicas());
+        List<ObjectChange> settings = new ArrayList<>();
+        List<ObjectChange> others = new ArrayList<>();
+        for (ObjectChange change : open().filter(this::isOfConfiguration).toList()) {
+            boolean hasSettings = change.kind() == Kind.CHANGED || change.key().name().isEmpty();
+            (hasSettings && change.key().type() != Type.CONSTRAINT ? settings : others).add(change);
+        }
+        Groups.of(others, change -> List.of(change.kind(), change.key().type())).forEach(alike -> sentences.add(general(alike)));
+        sentences.addAll(ofSettings(settings));
+        sentences.addAll(ofCorosync());
+        return sentences;
+    }
+
+    /// Names every object that differs, for a difference that has no better description.
+    List<String> ofAnyObject() {
+        return changes.isEmpty() ? List.of("Update the design") : changes.stream().map(RemainingInstructions::general).toList();
+    }
+
+    private Stream<ObjectChange> open() {
+        return changes.stream().filter(change -> change.element().filter(delta::isCovered).isEmpty());
+    }
+
+    /// The settings of SBD belong to the fencing that introduces it.
+    private boolean isOfConfiguration(ObjectChange change) {
+        return switch (change.key().type()) {
+            case HARDWARE, COROSYNC, LINK_NETWORKS, REPLICAS -> false;
+            case SBD -> change.kind() == Kind.CHANGED && sbdDisks(delta.before()).equals(sbdDisks(delta.after()));
+            default -> true;
+        };
+    }
+
+    private static List<String> sbdDisks(Topology topology) {
+        return topology.cluster().sbd().map(Sbd::disks).orElse(List.of());
+    }
+
+    private static String general(ObjectChange change) {
+        return verb(change) + " the " + change.title();
+    }
+
+    /// @param alike changes of one kind to objects of one type
+    private static String general(List<ObjectChange> alike) {
+        ObjectChange first = alike.getFirst();
+        String noun = first.key().type().key().title();
+        if (alike.size() == 1 || noun.isEmpty()) {
+            return verb(first) + " the " + Names.listed(alike.stream().map(ObjectChange::title).toList(), MOST_VALUES);
+        }
+        return "%s the %ss %s".formatted(verb(first), noun, Ranges.of(alike.stream().map(change -> change.key().name()).toList()));
+    }
+
+    private static String verb(ObjectChange change) {
+        return switch (change.kind()) {
+            case ADDED -> "Add";
+            case CHANGED -> "Change";
+            case REMOVED -> "Remove";
+        };
+    }
+
+    private List<String> ofReplicas() {
+        List<String> sentences = new ArrayList<>();
+        for (Changed<Clone> clone : delta.changed(Clone.class)) {
+            List<String> oldNodes = clone.old().replicas().stream().map(Replica::node).toList();
+            List<Replica> differing = Delta.without(clone.now().replicas(), clone.old().replicas());
+            for (List<Replica> alike : Groups.of(differing, replica -> List.of(oldNodes.contains(replica.node()), replica.mode()))) {
+                String nodes = Ranges.sorted(alike.stream().map(Replica::node).toList());
+                String mode = alike.getFirst().mode().map(each -> " (%s)".formatted(each.name().toLowerCase(Locale.ROOT))).orElse("");
+                String pattern = oldNodes.contains(alike.getFirst().node()) ? "Replicate %s to %s%s" : "Add a replica of %s on %s%s";
+                sentences.add(pattern.formatted(clone.now().name(), nodes, mode));
+            }
+        }
+        return sentences;
+    }
+
+    private List<String> ofNewResources() {
+        List<Resource> added = delta.added(Resource.class).stream().filter(each -> !delta.isCovered(each.id())).toList();
+        delta.cover(added);
+        List<Primitive> primitives = added.stream().filter(Primitive.class::isInstance).map(Primitive.class::cast).toList();
+        List<String> sentences = new ArrayList<>();
+        for (List<Primitive> alike : Groups.of(primitives, Primitive::agent)) {
+            String noun = Count.form(alike.size(), "resource", "resources");
+            sentences.add("Add the %s %s %s".formatted(alike.getFirst().agent().type(), noun, Delta.names(alike)));
+        }
+        if (primitives.isEmpty()) {
+            added.forEach(each -> sentences.add("Add the %s %s".formatted(Term.of(each).one(), each.name())));
+        }
+        return sentences;
+    }
+
+    private List<String> ofNewConstraints() {
+        Set<String> newResources = delta.added(Resource.class).stream().map(Resource::name).collect(Collectors.toSet());
+        Map<String, List<String>> resourcesByPattern = new LinkedHashMap<>();
+        for (Constraint constraint : delta.added(Constraint.class)) {
+            List<String> resources = constraint.resources();
+            if (!resources.isEmpty() && newResources.containsAll(resources)) {
+                delta.cover(constraint.id());
+                continue;
+            }
+            pattern(constraint).ifPresent(pattern -> {
+                String subject = constraint instanceof OrderConstraint order ? order.then() : resources.getFirst();
+                resourcesByPattern.computeIfAbsent(pattern, _ -> new ArrayList<>()).add(subject);
+                delta.cover(constraint.id());
+            });
+        }
+        List<String> sentences = new ArrayList<>();
+        resourcesByPattern.forEach((pattern, resources) -> sentences.add(pattern.replace("{}", Ranges.sorted(resources))));
+        return sentences;
+    }
+
+    /// Returns the sentence for a constraint, with `{}` in place of its dependent resource.
+    private static Optional<String> pattern(Constraint constraint) {
+        return switch (constraint) {
+            case OrderConstraint order when order.thenAction().or(order::firstAction).orElse("start").equals("start") ->
+                Optional.of("Start {} after " + order.firstAction().filter("promote"::equals).map(_ -> "the promotion of ").orElse("")
+                        + order.first());
+            case ColocationConstraint colocation when colocation.score().isPresent() ->
+                Optional.of(isNegative(colocation.score().orElseThrow()) ? "Keep {} apart from " + colocation.with()
+                        : "Colocate {} with " + colocation.with() + colocation.withRole().map(" (%s)"::formatted).orElse(""));
+            case LocationConstraint location when location.resources().size() == 1 -> Optional.of(switch (location.place()) {
+                case LocationConstraint.OnNode(String node, Score score) ->
+                    (isNegative(score) ? "Keep {} off %s (location score %s)" : "Allow {} on %s (location score %s)").formatted(node,
+                            score.text());
+                case LocationConstraint.ByRules _ -> "Add a location rule for {}";
+            });
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean isNegative(Score score) {
+        return score.text().startsWith("-");
+    }
+
+    /// Objects with the same new values share a sentence. So do many objects with different values for the same options.
+    private static List<String> ofSettings(List<ObjectChange> settings) {
+        List<String> sentences = new ArrayList<>();
+        for (List<ObjectChange> sameOptions : Groups.of(settings, change -> List.of(change.key().type(), optionNames(change.values())))) {
+            List<List<ObjectChange>> sameValues =
+                    Groups.of(sameOptions, change -> change.values().stream().map(ValueChange::after).toList());
+            if (sameValues.size() > 2) {
+                sentences.add("Change %s %s".formatted(optionNames(sameOptions.getFirst().values()), place("of", sameOptions)));
+                continue;
+            }
+            for (List<ObjectChange> alike : sameValues) {
+                sentences.addAll(ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)));
+            }
+        }
+        return sentences;
+    }
+
+    private static String place(String preposition, List<ObjectChange> alike) {
+        ObjectKey key = alike.getFirst().key();
+        if (key.name().isEmpty()) {
+            return (preposition.equals("on") ? "in" : preposition) + " the " + (key.type() == Type.SBD ? "SBD settings" : key.title());
+        }
+        // The key of a node starts with its tag.
+        return preposition + " " + Ranges.sorted(alike.stream().map(change -> change.key().name().replaceFirst("^node ", "")).toList());
+    }
+
+    /// @param target such as `on web`
+    /// @param origin such as `from web`
+    private static List<String> ofValues(List<ValueChange> values, String target, String origin) {
+        List<ValueChange> set = values.stream().filter(value -> value.after().isPresent()).toList();
+        List<ValueChange> removed = values.stream().filter(value -> value.after().isEmpty()).toList();
+        List<String> sentences = new ArrayList<>();
+        if (!set.isEmpty()) {
+            sentences.add("Set %s %s".formatted(Names.listed(set.stream().map(RemainingInstructions::assignment).toList(), MOST_VALUES), target));
+        }
+        if (!removed.isEmpty()) {
+            sentences.add("Remove %s %s".formatted(optionNames(removed), origin));
+        }
+        return sentences;
+    }
+
+    private static String assignment(ValueChange value) {
+        return optionName(value) + value.after().filter(text -> text.length() <= LONGEST_VALUE).map("="::concat).orElse("");
+    }
+
+    private static String optionNames(List<ValueChange> values) {
+        return Names.listed(values.stream().map(RemainingInstructions::optionName).toList(), MOST_VALUES);
+    }
+
+    private static String optionName(ValueChange value) {
+        return value.key().scope().equals("meta ") ? value.key().option() : value.name();
+    }
+
+    /// Nodes, links and the quorum device have instructions of their own.
+    private List<String> ofCorosync() {
+        List<ValueChange> values = ValueChange.between(options(delta.before()), options(delta.after()));
+        return ofValues(values, "in corosync.conf", "from corosync.conf");
+    }
+
+    private static Map<ValueKey, String> options(Topology topology) {
+        Corosync corosync = topology.cluster().corosync();
+        Map<String, String> options = new LinkedHashMap<>(corosync.totem());
+        options.putAll(corosync.quorum());
+        return ValueKey.byKey(options);
+    }
+}

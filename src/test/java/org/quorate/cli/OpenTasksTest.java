@@ -1,0 +1,73 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advise;
+import org.quorate.designfile.DesignFile;
+import org.quorate.export.DeploymentStages;
+import org.quorate.model.Design;
+import org.quorate.model.OutsideTask;
+import org.quorate.model.RiskTasks;
+
+/// What applied advice leaves to do stays visible, and blocks nothing.
+class OpenTasksTest {
+
+    private static final Path ONE_ARRAY = Path.of("src/test/resources/cases/advice/shop-one-array.yaml");
+
+    private static String firstPage(Path design) {
+        String report = Answer.to("export", design.toString(), "--format", "report").out();
+        return report.substring(report.indexOf("<section class=\"first\""), report.indexOf("<figure")).replaceAll("<[^>]*>", " ");
+    }
+
+    private static String unwrapped(String text) {
+        return text.replaceAll("\n#", " ").replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void purchasesAndManualWorkAreShownUntilTheyAreRemoved(@TempDir Path folder) throws Exception {
+        Path file = Files.copy(ONE_ARRAY, folder.resolve("shop.yaml"));
+        Answer.typing("1\n", "fix", file.toString(), "GOAL-01", "--ask");
+        List<String> tasks = DesignFile.read(file).design().info().outside();
+
+        assertThat(tasks.getFirst()).startsWith("Buy 1 storage array").contains("Mirror san-1 to ");
+        assertThat(tasks).anyMatch(task -> task.startsWith("Set up the mirror"));
+        Answer open = Answer.to("check", file.toString(), "--fail-on", "info");
+        assertThat(unwrapped(open.out())).contains(tasks);
+        assertThat(unwrapped(firstPage(file))).contains(tasks);
+        assertThat(unwrapped(Answer.to("export", file.toString(), "--format", "pcs").out())).contains(tasks);
+
+        Files.writeString(file, Files.readString(file).replaceFirst("  outside:\n(    - .*\n)+", "  title: Shop\n"));
+        Answer done = Answer.to("check", file.toString(), "--fail-on", "info");
+        assertThat(done.out()).doesNotContain("To do", "Buy");
+        assertThat(done.code()).isEqualTo(open.code());
+        assertThat(done.out().lines().findFirst()).isEqualTo(open.out().lines().findFirst());
+    }
+
+    @Test
+    void aTaskIsSavedOnceAndCreatesNoStage() throws Exception {
+        Design design = DesignFile.read(ONE_ARRAY).design();
+        Advice advice = Advise.first(design);
+        Design once = advice.edit().apply(design);
+
+        assertThat(once.info().tasks()).isNotEmpty().allMatch(task -> task.when() == OutsideTask.When.BEFORE);
+        assertThat(DeploymentStages.instruction(once.info())).isEmpty();
+        assertThat(RiskTasks.risks(once.info())).isEmpty();
+        assertThat(advice.edit().apply(design.withInfo(once.info())).info()).isEqualTo(once.info());
+        assertThat(Advise.goals(design).edit().orElseThrow().apply(design).info()).isEqualTo(once.info());
+    }
+
+    @Test
+    void anAppliedUnsafeStepIsARiskOnPageOne(@TempDir Path folder) throws IOException {
+        Path file = Files.copy(Path.of("src/test/resources/cases/verdicts/pair-rack.yaml"), folder.resolve("racks.yaml"));
+        assertThat(Answer.typing("1\n", "fix", file.toString(), "DOM-02", "--ask").err()).contains("(unsafe)");
+
+        assertThat(unwrapped(firstPage(file))).containsSubsequence("Required decisions", "Recorded risk", "This unsafe change was applied");
+    }
+}
