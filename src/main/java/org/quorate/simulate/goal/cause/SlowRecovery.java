@@ -9,12 +9,18 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.goal.cause.CauseChain.Kind;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Phrase;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -24,6 +30,8 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
     CauseChain of(Resource service, Downtime downtime) {
         String total = "is down for %d s%s".formatted(downtime.seconds(), downtime.addition());
         chain.add(service, total);
+        Optional<String> kept = keptOnRestartingGuest(service);
+        kept.ifPresent(text -> chain.add("Pacemaker", text, Optional.empty()));
         return longestStep(service, downtime).map(step -> {
             long seconds = Downtime.toSeconds(step.typical() - step.begin());
             String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
@@ -31,9 +39,34 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
             String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
             String detail = failedDevices(step).map("; "::concat).orElse("");
             chain.add(name, "is the longest step and takes %d s%s".formatted(seconds, detail), step.elements().stream().findFirst());
-            return chain.end(Kind.TIME, List.of(step.kind().name()),
-                    Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail));
+            Phrase cause = kept.isPresent()
+                    ? Phrase.of("Pacemaker %s, and the longest step takes %s s: %s%s", kept.get(), "" + seconds, name, detail)
+                    : Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail);
+            return chain.end(Kind.TIME, List.of(step.kind().name()), cause);
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
+    }
+
+    /// Pacemaker does not move a resource off a guest node whose VM it recovers. That surprises if another eligible node is running.
+    private Optional<String> keptOnRestartingGuest(Resource service) {
+        for (Fate fate : outcome.fates()) {
+            if (fate.turn() == Turn.RESTARTED && fate.reason().orElse(null) instanceof FateReason.MachineRestarted(String guest)
+                    && facts.nodes().find(guest).filter(node -> node.kind() == Node.Kind.GUEST).isPresent()
+                    && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive member
+                    && facts.resources().isIn(member.name(), service) && UnknownData.canMove(facts, member)) {
+                return facts.flows().places(member).stream().filter(this::keepsRunning).findFirst()
+                        .map(other -> "keeps %s on the restarting guest node %s, although %s is running".formatted(service.name(), guest,
+                                other.name()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean keepsRunning(Node node) {
+        if (node.isClusterNode()) {
+            return outcome.after().up().contains(node.name());
+        }
+        Optional<String> provider = facts.topology().find(node.element()).map(Element::name);
+        return outcome.fates().stream().anyMatch(fate -> provider.equals(Optional.of(fate.resource())) && fate.turn() == Turn.KEPT);
     }
 
     /// Names the devices if a step is a fencing that fails. The times of several devices are too long for one sentence.
