@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.rules.goals.CauseCase;
 
 /// Nothing is forgotten when a rule is written: catalogue, page, test.
 class RulesTest {
@@ -72,11 +73,10 @@ class RulesTest {
     @ParameterizedTest
     @MethodSource("checks")
     void itemsOfAPageAreSelectedByCasesOfItsRule(Rule rule) throws IOException {
-        String source = Files.readString(Path.of("src/main/java", rule.getClass().getName().replace('.', '/') + ".java"));
+        Class<?> selector = rule.id().equals("GOAL-01") ? CauseCase.class : rule.getClass();
+        String source = Files.readString(Path.of("src/main/java", selector.getName().replace('.', '/') + ".java"));
         assertThat(rule.page().markdown()).doesNotContain("\n- \"", "<!--");
-        // CuresTest compares the cases of GOAL-01 with the kinds of cause.
         assertThat(rule.page().sections().values().stream().flatMap(section -> new PageSection(section).caseIds().stream()))
-                .filteredOn(_ -> !rule.id().equals("GOAL-01"))
                 .allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
     }
 

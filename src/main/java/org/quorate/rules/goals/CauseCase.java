@@ -1,7 +1,8 @@
 package org.quorate.rules.goals;
 
-import java.util.Locale;
+import java.util.List;
 import org.quorate.analysis.Facts;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.simulate.goal.cause.CauseChain;
 
@@ -16,13 +17,39 @@ public final class CauseCase {
         return switch (root.kind()) {
             case QUORUM -> isPowerFailure ? "power" : "quorum";
             case PATH -> isPowerFailure ? "power" : "network";
-            case DEPENDENCY -> isPowerFailure ? "power" : isStorage(facts, root) ? "storage" : "server";
+            case DEPENDENCY -> isPowerFailure ? "power" : ofDependency(facts, root);
             case NODES -> "placement";
-            default -> root.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+            case WITNESS -> "witness";
+            case PORT -> "port";
+            case FENCING -> "fencing";
+            case BAN -> "ban";
+            case CAPACITY -> "capacity";
+            case STRATEGY -> "strategy";
+            case THRESHOLD -> "threshold";
+            case CONSTRAINT -> "constraint";
+            case SETTING -> "setting";
+            case TIMEOUT -> "timeout";
+            case REPLICA -> "replica";
+            case WAITS_FOR_REPLICAS -> "waits-for-replicas";
+            case RESOURCE -> "resource";
+            case RACE -> "race";
+            case INSTANCES -> "instances";
+            case TWO_WRITERS -> "two-writers";
+            case TIME -> "time";
+            case FAILBACK -> "failback";
+            case RESTART -> "restart";
+            case DATA_LOSS -> "data-loss";
+            case WAIT_FOR_ALL -> "wait-for-all";
+            case START_CIRCLE -> "start-circle";
+            case FAULT -> "fault";
         };
     }
 
-    private static boolean isStorage(Facts facts, CauseChain.Root root) {
-        return facts.topology().all(SharedStorage.class).anyMatch(each -> root.names().contains(each.name()));
+    private static String ofDependency(Facts facts, CauseChain.Root root) {
+        List<SharedStorage> lost = facts.topology().all(SharedStorage.class).filter(each -> root.names().contains(each.name())).toList();
+        if (lost.isEmpty()) {
+            return "server";
+        }
+        return lost.size() == 1 && PlaceTree.of(facts.topology()).isInMachine(lost.getFirst()) ? "local-disks" : "storage";
     }
 }

@@ -35,6 +35,20 @@ class CuresTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"QUORUM, '', true, power", "PATH, sw, true, power", "DEPENDENCY, netapp, true, power", "DEPENDENCY, netapp, false, storage",
+            "DEPENDENCY, kvm1-ssd, false, local-disks", "DEPENDENCY, kvm1, false, server"})
+    void theFailureAndTheLostObjectSelectTheCure(CauseChain.Kind kind, String lost, boolean isPowerFailure, String expected)
+            throws IOException {
+        Design design = GoalCases.parsed(Files.readString(Path.of("src/test/resources/cases/advice/disk-in-host.yaml")));
+
+        String caseId = CauseCase.of(Facts.of(design.topology()), new CauseChain.Root(kind, List.of(lost)), isPowerFailure);
+
+        assertThat(caseId).isEqualTo(expected);
+        assertThat(Rules.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow()).doesNotStartWith("Decide ");
+        assertThat(Cures.of(kind).hasOwnCure()).isTrue();
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             payroll, node: moss1 | payroll, node: moss2 | false
             payroll, node: moss1 | payroll, node: oak1  | false
