@@ -66,7 +66,7 @@ class GoalPlanTest {
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
         assertThat(found.questions()).containsAll(cell.conditions());
         assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b", "array-a");
-        SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
+        SharedStorage mirror = changed.topology().named(SharedStorage.class, "san-1").orElseThrow();
         assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isPresent());
         assertThat(mirror.supplies()).hasSize(2).allMatch(supply -> supply.source().isPresent() && supply.outlet().isEmpty());
     }

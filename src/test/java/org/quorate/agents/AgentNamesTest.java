@@ -22,7 +22,7 @@ class AgentNamesTest {
     private static final Set<String> CREATORS =
             Set.of("compose/drop/NewConfiguration", "compose/drop/NewService", "compose/drop/NewVirtualMachine", "compose/plan/Plan",
                     "compose/plan/PlannedCluster", "fencing/FenceDevices", "simulate/schedule/BundleReading",
-                    "app/panel/inspector/form/RuleForms");
+                    "app/panel/inspector/form/RuleForms", "advice/cure/NewDrbdResource");
 
     /// Checks and commands that each apply to a single agent.
     private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",

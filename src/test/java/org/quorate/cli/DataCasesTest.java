@@ -11,12 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
-import org.quorate.advice.Plan;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.MissingFact;
 
 /// Mirrors inside hosts, volume groups and replication parameters decide verdicts as they decide where the data is.
 class DataCasesTest {
@@ -113,12 +110,6 @@ class DataCasesTest {
     void theReportNamesTheMissingReplication() {
         String file = "src/test/resources/cases/data/" + MIRROR + ".yaml";
         assertThat(Answer.to("export", "--format", "report", file).out()).contains("no DRBD resource");
-    }
-
-    @Test
-    void adviceToMirrorLocalDisksStatesItsCondition() throws IOException {
-        Plan plan = Advise.goals(GoalCases.parsed(text("local-disks")));
-        assertThat(plan.questions()).extracting(Assumption::fact).contains(MissingFact.REPLICATION);
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
 
     public static Cures of(CauseChain.Kind kind) {
         return switch (kind) {
-            case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new MoveData(), new MirrorStorage(),
+            case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new ReplicateDisks(), new MoveData(), new MirrorStorage(),
                     new MoveDependency(), new SecondPath()), List.of(FINDING));
             case WITNESS -> only(new MoveWitness());
             case PATH -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new MovePowerCord(),

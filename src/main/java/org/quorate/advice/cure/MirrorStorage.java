@@ -6,15 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.advice.cure.Installation.Installed;
 import org.quorate.analysis.Flow;
-import org.quorate.compose.cabling.FreeAddresses;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.NaturalId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
 /// Mirrors the volumes of an unreachable array to an existing array or a new one. SBD disks are not mirrored, because each partition
@@ -30,13 +27,22 @@ final class MirrorStorage implements Cure {
                 .flatMap(part -> trouble.topology().find(part.element(), SharedStorage.class).stream()).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (SharedStorage array : lost.stream().limit(MOST_ARRAYS).toList()) {
-            trouble.topology().all(SharedStorage.class).filter(other -> !lost.contains(other) && trouble.outage().works(other.id()))
-                    .filter(other -> other.luns().isEmpty() || !other.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble)))
-                    .limit(MOST_ARRAYS).forEach(other -> candidates
-                            .add(mirror(array, new Installed(other, List.of()), other.name(), Effort.EQUIPMENT, trouble)));
-            places(array, new Installation(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
+            peers(array, trouble).filter(other -> !lost.contains(other)).limit(MOST_ARRAYS).forEach(
+                    other -> candidates.add(mirror(array, other, Edit.of("", design -> design), other.name(), Effort.EQUIPMENT, trouble)));
+            if (!PlaceTree.of(trouble.topology()).isInMachine(array)) {
+                places(array, new Installation(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
+            }
         }
         return candidates;
+    }
+
+    /// An array mirrors to an array, and a storage server to another server. [ReplicateDisks] and [MoveData] cure the disks of nodes.
+    private static Stream<SharedStorage> peers(SharedStorage array, Trouble trouble) {
+        PlaceTree places = PlaceTree.of(trouble.topology());
+        return trouble.topology().all(SharedStorage.class)
+                .filter(other -> trouble.outage().works(other.id()) && places.isInMachine(other) == places.isInMachine(array))
+                .filter(other -> Stream.of(array, other).allMatch(each -> each.place().flatMap(trouble.facts().nodes()::on).isEmpty()))
+                .filter(other -> other.luns().isEmpty() || !other.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble)));
     }
 
     /// Another site comes first, because a mirror there also survives the smaller failures.
@@ -48,30 +54,26 @@ final class MirrorStorage implements Cure {
     }
 
     private static Candidate toNewArray(SharedStorage array, Optional<ElementId> place, Trouble trouble) {
-        Installation installation = new Installation(trouble);
-        String name = trouble.freeName(array.name());
-        SharedStorage copy = new SharedStorage(NaturalId.free(trouble.topology().elements(), SharedStorage.class, name), name,
-                array.place(), array.protocol(), List.of(), installation.suppliesLike(array),
-                FreeAddresses.like(array.ports(), trouble.topology()));
-        return mirror(array, installation.installed(copy, place), "a second array" + installation.in(place), Effort.MACHINE, trouble);
+        NewArray second = NewArray.like(array, place, trouble);
+        return mirror(array, second.array(), second.edit(), "a second array" + new Installation(trouble).in(place), Effort.MACHINE, trouble);
     }
 
-    private static Candidate mirror(SharedStorage array, Installed second, String target, Effort effort, Trouble trouble) {
+    /// @param preparation adds the second array, if it is new
+    private static Candidate mirror(SharedStorage array, SharedStorage second, Edit preparation, String target, Effort effort,
+            Trouble trouble) {
         List<Lun> luns = new ArrayList<>(array.luns());
         if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
             // VMs can use an array that lists no volume for them.
             luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of()));
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
-                : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.equipment().id())).distinct().toList()));
-        Optional<ElementId> witness = new Installation(trouble).thirdSite(array.place(), second.equipment().place());
+                : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.id())).distinct().toList()));
+        Optional<ElementId> witness = new Installation(trouble).thirdSite(array.place(), second.place());
         luns.replaceAll(lun -> lun.mirrors().isEmpty() ? lun : lun.withWitness(lun.witness().or(() -> witness)));
-        SharedStorage mirrored = array.withLuns(luns);
-        List<Element> changed = new ArrayList<>(second.elements());
-        changed.addFirst(mirrored);
+        Edit edit = Edit.of("Mirror %s to %s".formatted(array.name(), target),
+                design -> Changes.element(design, array.id(), SharedStorage.class, own -> own.withLuns(luns))).then(preparation);
         String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
-        return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
-                Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
+        return new Candidate(edit, Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
                         ? "Set up synchronous replication with automatic failover, for example with DRBD."
                         : "Set up the mirror on the arrays" + witnessSite + ".");
     }

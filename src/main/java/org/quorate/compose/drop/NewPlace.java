@@ -21,6 +21,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
 import org.quorate.model.PlaceTree;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -163,10 +164,13 @@ final class NewPlace {
         if (onto.isPresent() && place.isEmpty()) {
             return Verdict.refused("Shared storage must be in a rack or a site");
         }
-        String name = fresh.next(names(SharedStorage.class), "san-1");
+        List<SharedStorage> arrays = draft.all(SharedStorage.class).filter(each -> !PlaceTree.of(draft.topology()).isInMachine(each)).toList();
+        String name = fresh.next(arrays.stream().map(Element::name), "san-1");
+        String protocol = arrays.stream().flatMap(each -> each.protocol().stream()).findFirst().orElse("iSCSI");
         SharedStorage storage = StorageCables.addedTo(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id),
-                Optional.of("iSCSI"), List.of(), List.of(), List.of()), draft.design());
-        Offer offer = Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place), List.of(storage));
+                Optional.of(protocol), List.of(), List.of(), List.of()), draft.design());
+        Offer offer = Offer.adding("Add storage " + name, name + " becomes shared storage" + in(place), List.of(storage))
+                .assuming(List.of(new Assumed("storage protocol", protocol)));
         List<String> networks =
                 storage.ports().stream().flatMap(port -> draft.topology().find(port.network()).stream()).map(Element::name).distinct().toList();
         return Verdict.of(networks.isEmpty() ? offer : offer.assuming(List.of(new Assumed("storage network", Names.listed(networks)))));

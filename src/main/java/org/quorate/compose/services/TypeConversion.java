@@ -107,13 +107,15 @@ public final class TypeConversion {
     }
 
     private Clone withNotify(Clone clone, List<Primitive> primitives) {
-        boolean needed = primitives.stream().map(draft.facts()::agent)
-                .anyMatch(agent -> agent.is(AgentTrait.NEEDS_NOTIFY) || agent.is(AgentTrait.FOLLOWS_NOTIFY));
-        if (!needed || !clone.isPromotable() || clone.meta("notify").isPresent()) {
+        if (primitives.stream().noneMatch(this::usesNotify) || !clone.isPromotable() || clone.meta("notify").isPresent()) {
             return clone;
         }
         effects.add("%s gets notify=true, which its agent uses.".formatted(clone.name()));
         return TypeChoice.withMeta(clone, "notify", TRUE);
+    }
+
+    private boolean usesNotify(Primitive primitive) {
+        return Stream.of(AgentTrait.NEEDS_NOTIFY, AgentTrait.FOLLOWS_NOTIFY).anyMatch(draft.facts().agent(primitive)::is);
     }
 
     /// The child keeps the attributes that it inherited from the clone, such as `target-role`.
@@ -167,9 +169,10 @@ public final class TypeConversion {
     /// Operations that are shared by `id-ref` belong to another resource and stay as they are.
     private void addRoleOperations(Primitive effective) {
         Primitive primitive = present(effective, Primitive.class);
-        List<Operation> added = Stream.concat(Actions.lackingMonitors(effective).stream(),
-                AdvisedOperations.ofPromotable(effective.agent()).stream().filter(each -> isRoleAction(Optional.of(each.name()))
-                        && effective.operations().stream().noneMatch(own -> own.name().equals(each.name())))).toList();
+        Stream<Operation> advised = AdvisedOperations.ofPromotable(effective.agent()).stream()
+                .filter(each -> isRoleAction(Optional.of(each.name())) || (each.name().equals("notify") && usesNotify(effective)))
+                .filter(each -> effective.operations().stream().noneMatch(own -> own.name().equals(each.name())));
+        List<Operation> added = Stream.concat(Actions.lackingMonitors(effective).stream(), advised).toList();
         if (primitive.operationSet().reference().isEmpty()) {
             put(withOperations(primitive, Stream.concat(primitive.operations().stream(), added.stream()).toList()));
             added.forEach(operation -> effects.add("%s gets %s.".formatted(primitive.name(), words(operation))));

@@ -37,6 +37,7 @@ final class ErasedFacts {
     private static final String LOCATION = "the location";
     private static final String POWER = "a power source";
     private static final String ADDRESS = "an address";
+    private static final String VOLUME = "a volume";
     private static final String NETWORKS = "the networks";
 
     private ErasedFacts() {
@@ -55,12 +56,18 @@ final class ErasedFacts {
             if (later.isEmpty() && earlier instanceof PhysicalElement) {
                 erased.add(earlier.name());
             } else if (later.isPresent() && !later.get().equals(earlier)) {
-                lost(earlier, later.get(), before).forEach(fact -> erased.add(fact + " of " + earlier.name()));
+                lost(earlier, later.get(), before).stream().filter(fact -> !fact.equals(VOLUME) || volumes(after) < volumes(before))
+                        .forEach(fact -> erased.add(fact + " of " + earlier.name()));
             }
         }
         return erased.isEmpty() ? List.of()
                 : List.of(new Price(Price.Kind.ERASED_FACT,
                         "The design would no longer specify %s.".formatted(Names.listed(List.copyOf(erased), NAMED))));
+    }
+
+    /// A volume can move to another storage.
+    private static int volumes(Topology topology) {
+        return topology.all(SharedStorage.class).mapToInt(storage -> storage.luns().size()).sum();
     }
 
     private static List<String> lost(Element earlier, Element later, Topology before) {
@@ -92,7 +99,7 @@ final class ErasedFacts {
             case VirtualMachine vm -> vm.storage().forEach(_ -> facts.add("the storage"));
             case SharedStorage storage -> {
                 storage.ports().forEach(port -> addPort(port, facts));
-                storage.luns().forEach(_ -> facts.add("a volume"));
+                storage.luns().forEach(_ -> facts.add(VOLUME));
             }
             case Switch device -> {
                 device.uplinks().forEach(_ -> facts.add("an uplink"));

@@ -116,14 +116,18 @@ final class WorseResultPrices {
 
     /// Data that leaves a host must then depend on an array. That is no worse than depending on the host's own disks.
     private boolean replacesLocalStorage(String failure, Map<String, HarmChange> singles) {
-        Topology topology = before.facts().topology();
+        Topology topology = after.facts().topology();
         HarmChange array = singles.get(failure);
         if (array == null || topology.named(SharedStorage.class, failure).isEmpty()) {
             return false;
         }
-        return topology.all(SharedStorage.class).filter(PlaceTree.of(topology)::isInMachine)
-                .flatMap(local -> Stream.ofNullable(singles.get(local.name())))
-                .anyMatch(local -> array.now().without(array.old()).without(local.old()).isNone());
+        List<HarmChange> localDisks = topology.all(SharedStorage.class).filter(PlaceTree.of(topology)::isInMachine)
+                .flatMap(local -> Stream.ofNullable(singles.get(local.name()))).toList();
+        Harm added = array.now().without(array.old());
+        for (HarmChange local : localDisks) {
+            added = added.without(local.old().without(local.now()));
+        }
+        return !localDisks.isEmpty() && added.isNone();
     }
 
     private static List<Price> brokenGoals(List<CellChange> cells) {

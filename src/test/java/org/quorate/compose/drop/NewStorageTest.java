@@ -46,7 +46,8 @@ class NewStorageTest {
 
         assertThat(added(design).ports()).extracting(Port::through)
                 .containsExactly(Optional.of(ElementId.of("sw1")), Optional.of(ElementId.of("sw2")));
-        assertThat(offer(design).edit().assumed()).containsExactly(new Assumed("storage network", "net"));
+        assertThat(offer(design).edit().assumed()).containsExactly(new Assumed("storage protocol", "iSCSI"),
+                new Assumed("storage network", "net"));
     }
 
     @Test

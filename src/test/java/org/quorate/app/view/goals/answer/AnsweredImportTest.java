@@ -105,7 +105,7 @@ class AnsweredImportTest {
                   virtualMachines\
                 """).replace("[rack]", "[storage]"));
         Topology after = Advise.first(design).after().design().topology();
-        SharedStorage mirror = after.named(SharedStorage.class, "san-1-2").orElseThrow();
+        SharedStorage mirror = after.named(SharedStorage.class, "san-2").orElseThrow();
 
         assertThat(mirror.ports()).map(Port::address).containsExactly(Optional.of("10.0.3.12"));
         assertThat(mirror.supplies()).isEqualTo(after.named(Host.class, "mill2").orElseThrow().supplies());
