@@ -21,10 +21,11 @@ import org.quorate.model.Site;
 import org.quorate.model.SiteCable;
 import org.quorate.model.SiteCables;
 import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 
 /// Finds the uplinks that traffic between two switches can use. The network itself is a vertex, its core: it joins the switches that name
-/// no uplinks.
+/// no uplinks, and those of [SwitchPairs].
 ///
 /// A [SiteCable] has no direction, so it does not count as the uplink of either switch. Each site with such a cable is the core of its
 /// own switches, and its [Exit] joins it to the core of the network.
@@ -77,7 +78,7 @@ final class SwitchGraph {
         this.sites = sites;
         switches = topology.all(Switch.class).toList();
         cables = SiteCables.of(topology);
-        hasUplinks = switches.stream().anyMatch(each -> !each.uplinks().isEmpty());
+        hasUplinks = switches.stream().anyMatch(each -> !SwitchPairs.uplinks(topology, each).isEmpty());
     }
 
     /// Without uplinks, all switches are connected and no segment is needed.
@@ -162,7 +163,7 @@ final class SwitchGraph {
         switches.forEach(each -> graph.addVertex(Part.of(each.id())));
         usable.sites().forEach(site -> graph.addVertex(Part.of(site)));
         for (Switch each : switches) {
-            List<ElementId> uplinks = each.uplinks().stream()
+            List<ElementId> uplinks = SwitchPairs.uplinks(topology, each).stream()
                     .filter(other -> !cables.join(each.id(), other) && (!withinSites || !areApart(each.id(), other))).toList();
             Optional<ElementId> core = PlaceTree.of(topology).site(each).filter(usable::reach).or(() -> network);
             boolean endsAtCore = uplinks.isEmpty() || (hasGateway(each) && uplinks.stream().allMatch(other -> areApart(each.id(), other)));

@@ -33,7 +33,7 @@ class GoalPlanTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            san-one-switch    | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 network ports, 4 network cables]
+            san-one-switch    | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 network ports, 5 network cables]
             san-one-switch    | STORAGE | Mirror array to a second array                   | [1 storage array, 1 network cable]
             qnetd-behind-room | SITE    | Add a direct site link between room-b and room-c | [1 site link]
             qnetd-by-address  | HOST    | Move arbiter to a separate host                  | [1 server, 2 network cables]

@@ -1,26 +1,34 @@
 package org.quorate.advice.cure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Links;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.compose.cabling.NewRing;
+import org.quorate.compose.cabling.SpareRings;
+import org.quorate.compose.consequences.NewLinks;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Equipment;
 import org.quorate.model.Machine;
-import org.quorate.model.NaturalId;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
-import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.model.Ports;
+import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
 
 /// Another way between cluster nodes that no longer hear each other: one more corosync link, over a network that they have anyway or over one of
 /// its own.
 ///
 /// Source: corosync.conf(5), `linknumber`: up to eight links, with knet only
 final class AddLink implements Cure {
-
-    private static final int MOST = 8;
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -30,19 +38,49 @@ final class AddLink implements Cure {
 
     private static Stream<Candidate> links(Trouble trouble) {
         Links links = trouble.facts().links();
-        int number = links.count();
-        if (number == 0 || number >= MOST || !links.isKnet()) {
+        OptionalInt next = SpareRings.nextLink(trouble.facts());
+        if (links.count() == 0 || next.isEmpty() || !links.isKnet()) {
             return Stream.of();
         }
+        int number = next.getAsInt();
         List<Candidate> candidates = new ArrayList<>();
-        trouble.topology().all(Network.class).filter(network -> isShared(network, trouble)).map(network -> new NewLink(number, network))
-                .filter(link -> link.fits(trouble.topology())).map(link -> Candidate.of("Add Corosync link %d on network %s".formatted(number, link.network().name()),
-                        Optional.of(link.network().id()), effort(link.network()), link::in)).forEach(candidates::add);
-        Network own = new Network(NaturalId.free(trouble.topology().elements(), Network.class, "new-network"), "new-network", Network.Purpose.CLUSTER, Optional.empty(), false);
-        candidates.add(Candidate.of("Add Corosync link %d on a separate network and switch".formatted(number), Optional.empty(), Effort.EQUIPMENT,
-                design -> new NewLink(number, own).in(NewLink.drawn(design, own, new Installation(trouble))))
-                .needing("Replace the proposed addresses of the new link with your own."));
+        trouble.topology().all(Network.class).filter(network -> isShared(network, trouble) && hasAddresses(network, trouble))
+                .map(network -> Candidate.of("Add Corosync link %d on network %s".formatted(number, network.name()),
+                        Optional.of(network.id()), effort(network), design -> NewLinks.linked(design, number, network)))
+                .forEach(candidates::add);
+        // The failure of a switch also cuts its other networks, so AddSwitch decides between a link and bonds.
+        if (trouble.cutting(Switch.class).findAny().isEmpty()) {
+            NewRing.of(trouble.design(), trouble.facts()).ifPresent(ring -> candidates.add(overNewRing(ring, trouble)));
+        }
         return candidates.stream();
+    }
+
+    private static Candidate overNewRing(NewRing ring, Trouble trouble) {
+        Edit cabling = Edit.of("Add Corosync link %d on a separate network".formatted(ring.link()),
+                design -> withPower(ring.cabled(design, Optional.empty()), design, trouble));
+        return NewLink.needingAddresses(new Candidate(NewLink.over(ring, cabling), Optional.empty(), Effort.EQUIPMENT), ring);
+    }
+
+    /// Gives new switches a location and power, if other switches have them.
+    private static Design withPower(Design cabled, Design before, Trouble trouble) {
+        Optional<Switch> model = before.topology().all(Switch.class).max(Comparator.comparing(each -> each.place().isPresent()));
+        List<Equipment> installed = cabled.topology().all(Switch.class).filter(each -> before.topology().find(each.id()).isEmpty())
+                .map(each -> each.withPlace(each.place().or(() -> model.flatMap(Switch::place)))
+                        .withSupplies(model.map(Switch::supplies).orElse(List.of())))
+                .map(new Installation(trouble)::installedBeside).toList();
+        return Edit.put("", installed).apply(cabled);
+    }
+
+    /// Whether each node has an address of its own on a network, or the design states no addresses of nodes.
+    private static boolean hasAddresses(Network network, Trouble trouble) {
+        List<Node> nodes = trouble.facts().nodes().clusterNodes();
+        return trouble.topology().all(ClusterNode.class).allMatch(node -> node.addresses().isEmpty())
+                || nodes.stream().flatMap(node -> address(network, node, trouble).stream()).distinct().count() == nodes.size();
+    }
+
+    private static Optional<String> address(Network network, Node node, Trouble trouble) {
+        return trouble.topology().find(node.machine(), Machine.class).stream().flatMap(machine -> Ports.on(machine, network.id()).stream())
+                .flatMap(port -> port.fixedAddress().stream()).findFirst();
     }
 
     /// Corosync is sensitive to latency, so moving a cable is better than sharing a network with clients or storage.

@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.model.Element;
+import org.quorate.compose.Fresh;
+import org.quorate.compose.cabling.SiteLinks;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.NaturalId;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
 /// Duplicates a failed site link, or joins two sites that were connected only through a failed site.
@@ -23,17 +25,14 @@ final class AddSiteLink implements Cure {
         for (SiteLink link : trouble.topology().all(SiteLink.class).filter(each -> !trouble.outage().works(each.id())).toList()) {
             List<ElementId> working = Stream.of(link.from(), link.to()).filter(trouble.outage()::works).toList();
             if (working.size() == 2) {
-                candidates.add(adding("a second site link", link, trouble));
+                candidates.add(adding("a second site link", copy(link, trouble), link.id(), trouble));
             } else {
                 neighbours.addAll(working);
             }
         }
         List<ElementId> sites = List.copyOf(neighbours);
-        sites.stream().skip(1).filter(other -> !areLinked(sites.getFirst(), other, trouble)).forEach(other -> {
-            String name = trouble.name(sites.getFirst()) + "-" + trouble.name(other);
-            SiteLink direct = new SiteLink(id(name, trouble), name, sites.getFirst(), other, Optional.empty());
-            candidates.add(adding("a direct site link", direct, trouble));
-        });
+        sites.stream().skip(1).filter(other -> !areLinked(sites.getFirst(), other, trouble)).forEach(
+                other -> candidates.add(adding("a direct site link", between(sites.getFirst(), other, trouble), sites.getFirst(), trouble)));
         return candidates;
     }
 
@@ -42,15 +41,18 @@ final class AddSiteLink implements Cure {
                 .anyMatch(link -> link.networks().isEmpty() && List.of(link.from(), link.to()).containsAll(List.of(one, other)));
     }
 
-    private static ElementId id(String name, Trouble trouble) {
-        return NaturalId.free(trouble.topology().elements(), SiteLink.class, name);
+    private static SiteLink between(ElementId from, ElementId to, Trouble trouble) {
+        Topology topology = trouble.topology();
+        return SiteLinks.between(topology.find(from).orElseThrow(), topology.find(to).orElseThrow(), new Fresh(trouble.design(), Design.EMPTY));
     }
 
-    private static Candidate adding(String what, SiteLink model, Trouble trouble) {
-        String name = trouble.freeName(model.name());
-        SiteLink link = new SiteLink(id(name, trouble), name, model.from(), model.to(), model.roundTrip(), model.networks());
+    private static SiteLink copy(SiteLink model, Trouble trouble) {
+        SiteLink link = between(model.from(), model.to(), trouble);
+        return new SiteLink(link.id(), link.name(), link.from(), link.to(), model.roundTrip(), model.networks());
+    }
+
+    private static Candidate adding(String what, SiteLink link, ElementId shown, Trouble trouble) {
         String label = "Add %s between %s and %s".formatted(what, trouble.name(link.from()), trouble.name(link.to()));
-        ElementId shown = trouble.topology().find(model.id()).map(Element::id).orElse(link.from());
         return new Candidate(Edit.put(label, link), Optional.of(shown), Effort.EQUIPMENT);
     }
 }

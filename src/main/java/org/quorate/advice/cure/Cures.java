@@ -18,19 +18,19 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
     public static Cures of(CauseChain.Kind kind) {
         return switch (kind) {
             case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new ReplicateDisks(), new MoveData(), new MirrorStorage(),
-                    new MoveDependency(), new SecondPath()), List.of(FINDING));
+                    new MoveDependency(), new SecondPath(), new AddSwitch()), List.of(FINDING));
             case WITNESS -> only(new MoveWitness());
             case PATH -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new MovePowerCord(),
-                    new AddGateway(), new SecondPath(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
+                    new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
                     List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(), new AllowElsewhere(), new FenceByWatchdog()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
             case QUORUM -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new MoveDependency(), new AddSiteLink(),
-                    new MoveCable(), new SecondPath(), new MoveQuorumDevice(), new AddQuorumDevice(), new KeepDeviceVotes(),
+                    new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(), new KeepDeviceVotes(),
                     MoveHost.WITHIN_SITE), List.of(MoveHost.TO_OTHER_SITE, FINDING));
             case FENCING -> new Cures(List.of(FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(), new FenceTogether(),
                     new SecondFeed(), new MovePowerCord(), new FenceByWatchdog(), new AddQuorumDevice(), new UseRedundantAddress(),
-                    new MoveCable(), new SecondPath(), new AddLink(), new AddSiteLink(), new MoveDependency()), List.of());
+                    new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MoveDependency()), List.of());
             case NODES, INSTANCES -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), MoveHost.WITHIN_SITE,
                     new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
                     List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING));
@@ -41,7 +41,7 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
             case DATA_LOSS -> new Cures(List.of(new ReplicateSynchronously(), new AddStandby()), List.of());
             case RACE -> new Cures(List.of(new DelayFencing(), new AddQuorumDevice()), List.of());
             case TIME -> new Cures(List.of(FINDING, new FenceTogether(), new ShortenMonitor(), new SkipRetries()),
-                    List.of(new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new SecondPath()));
+                    List.of(new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new SecondPath(), new AddSwitch()));
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
             case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING));
             case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new AllowElsewhere()));

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.PortSwitches;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -24,7 +23,6 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
-import org.quorate.model.edit.Edit;
 
 /// Chooses a location, power and switches for hardware that is added or moved. New hardware that lacked them could never fail with a rack
 /// or feed, and would seem better than it is.
@@ -177,14 +175,6 @@ record Installation(Trouble trouble) {
                     : new Port(port.network(), Optional.of(local.get(earlier % local.size())), port.address()));
         }
         return result;
-    }
-
-    /// Returns an edit that puts objects into a design. Before a new switch, it writes down the cables that follow from there being
-    /// only one switch.
-    Edit putting(String label, List<Element> changed) {
-        boolean addsSwitch = changed.stream().anyMatch(each -> each instanceof Switch && trouble.topology().find(each.id()).isEmpty());
-        Edit put = Edit.put(label, changed);
-        return addsSwitch ? Edit.of(label, design -> design.withTopology(PortSwitches.inferredIn(design.topology()))).then(put) : put;
     }
 
     /// Returns the supplies that a copy needs: those of its model, or else as many as the hosts have.

@@ -6,6 +6,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Links;
+import org.quorate.analysis.Part;
+import org.quorate.compose.Draft;
+import org.quorate.compose.Offer;
+import org.quorate.compose.cabling.Patching;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -13,7 +18,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.Switch;
-import org.quorate.model.edit.Edit;
+import org.quorate.model.SwitchPairs;
 import org.quorate.text.Names;
 
 /// Moves one of several redundant cables from a failed switch to a working one: a second port on one network, or a second Corosync link.
@@ -34,26 +39,37 @@ final class MoveCable implements Cure {
     private static Optional<Candidate> moving(Switch failed, Network network, Trouble trouble) {
         Optional<Switch> target = new Installation(trouble).switches(network.id(), failed.place()).stream()
                 .flatMap(id -> trouble.topology().find(id, Switch.class).stream())
-                .filter(other -> !other.uplinks().equals(List.of(failed.id()))).findFirst();
+                .filter(other -> !SwitchPairs.uplinks(trouble.topology(), other).equals(List.of(failed.id()))).findFirst();
         if (target.isEmpty()) {
             return Optional.empty();
         }
-        List<Element> changed = new ArrayList<>();
+        List<Part> moved = new ArrayList<>();
         for (Equipment owner : trouble.facts().topology().all(Equipment.class).filter(each -> trouble.outage().works(each.id())).toList()) {
-            List<Port> ports = new ArrayList<>(Ports.of(owner));
+            List<Port> ports = Ports.of(owner);
             List<Port> redundant = redundantPorts(ports, network.id(), trouble.facts().links());
             Optional<Port> last = redundant.reversed().stream().filter(port -> port.network().equals(network.id())).findFirst();
             if (redundant.size() > 1 && last.isPresent() && redundant.stream().allMatch(port -> isOn(failed, port))) {
-                ports.set(ports.lastIndexOf(last.get()), new Port(network.id(), target.map(Switch::id), last.get().address()));
-                changed.add(Ports.with(owner, ports));
+                moved.add(Part.port(owner.id(), ports.lastIndexOf(last.get()) + 1));
             }
         }
-        if (changed.isEmpty()) {
+        if (moved.isEmpty()) {
             return Optional.empty();
         }
-        String owners = Names.listed(changed.stream().map(Element::name).toList(), NAMED);
+        String owners = Names.listed(moved.stream().flatMap(port -> trouble.topology().find(port.element()).stream()).map(Element::name).toList(), NAMED);
         String label = "Move one %s cable of %s from %s to %s".formatted(network.name(), owners, failed.name(), target.get().name());
-        return Optional.of(new Candidate(Edit.put(label, changed), Optional.of(changed.getFirst().id()), Effort.RECABLING));
+        return Optional.of(Candidate.of(label, Optional.of(moved.getFirst().element()), Effort.RECABLING,
+                design -> patched(new Draft(design, trouble.facts()), moved, target.get().id())));
+    }
+
+    /// Each port belongs to another device, so the edits are independent.
+    private static Design patched(Draft draft, List<Part> ports, ElementId target) {
+        Design patched = draft.design();
+        for (Part port : ports) {
+            for (Offer offer : new Patching(draft, port, List.of()).to(target).choices().stream().limit(1).toList()) {
+                patched = offer.edit().apply(patched);
+            }
+        }
+        return patched;
     }
 
     /// Returns the ports that can replace each other: those on a network, or on any Corosync link if the network has one.

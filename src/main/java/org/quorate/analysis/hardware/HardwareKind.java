@@ -2,6 +2,7 @@ package org.quorate.analysis.hardware;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
@@ -33,7 +34,7 @@ public enum HardwareKind {
     POWER_FEED("power feed", "power feeds", PowerFeed.class),
     PDU("PDU", "PDUs", Pdu.class),
     PORT("port", "ports", topology -> topology.all(Equipment.class).mapToLong(each -> Ports.of(each).size()).sum()),
-    UPLINK("uplink", "uplinks", topology -> topology.all(Switch.class).mapToLong(each -> each.uplinks().size()).sum()),
+    UPLINK("uplink", "uplinks", HardwareKind::uplinks),
     POWER_CONNECTION("power connection", "power connections", HardwareKind::powerConnections),
     BMC("BMC", "BMCs", topology -> topology.all(Host.class).filter(host -> host.controller().isPresent()).count()),
     WATCHDOG("watchdog", "watchdogs", topology -> topology.all(Host.class).filter(host -> host.watchdog().isPresent()).count()),
@@ -76,6 +77,12 @@ public enum HardwareKind {
     /// `1 switch`, `3 switches`
     public String counted(long count) {
         return Count.of(count, one, many);
+    }
+
+    /// Two switches that list each other have one cable.
+    private static long uplinks(Topology topology) {
+        return topology.all(Switch.class).flatMap(each -> each.uplinks().stream().map(other -> Set.copyOf(List.of(each.id(), other))))
+                .distinct().count();
     }
 
     private static long powerConnections(Topology topology) {

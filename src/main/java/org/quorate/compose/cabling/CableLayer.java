@@ -6,12 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
-import org.quorate.analysis.addresses.PortBond;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -64,8 +62,10 @@ final class CableLayer {
         wanted.stream().filter(row -> row.link().isPresent()).forEach(rings::assign);
         for (CableRow row : wanted) {
             devices.on(row, rows).forEach(device -> cable(device.id(), row));
-            markBonded(row);
-            extendSiteLinks(row);
+            if (cables.containsKey(row.id())) {
+                draft.markBonded(row.id());
+            }
+            draft.extendSiteLinks(row.id());
         }
         devices.hosts().forEach(host -> cableBmc(draft.get(host.id(), Host.class)));
         devices.pdus().forEach(this::cablePdu);
@@ -167,7 +167,7 @@ final class CableLayer {
         for (int number = host.ports().size(); number > 0; number--) {
             Port port = host.ports().get(number - 1);
             if (port.through().isPresent() && draft.get(port.network(), Network.class).purpose() != Network.Purpose.STORAGE) {
-                switches.carry(port.through().get(), row.id());
+                draft.carry(port.through().get(), row.id());
                 sharing.add(host.name());
                 Port vlan = new Port(row.id(), Optional.empty(), host.bmcPort().flatMap(Port::address));
                 Host connected = (Host) PortEdits.with(host, Part.controller(host.id()), Optional.of(vlan));
@@ -206,33 +206,6 @@ final class CableLayer {
         }
         return row.filter(each -> each.isWanted() && old.flatMap(Port::through).isEmpty())
                 .map(each -> new Port(each.id(), Optional.of(connect(each, device, index)), old.flatMap(Port::address)));
-    }
-
-    private void markBonded(CableRow row) {
-        List<Host> users = draft.all(Host.class).stream().filter(host -> !Ports.on(host, row.id()).isEmpty()).toList();
-        boolean isBonded = !users.isEmpty() && users.stream().allMatch(host -> PortBond.of(host, row.network()).spansSwitches());
-        if (isBonded && cables.containsKey(row.id()) && !devices.isFibreChannel(row.network())) {
-            Network network = draft.get(row.id(), Network.class);
-            draft.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));
-        }
-    }
-
-    /// Adds a new network to the links between two sites if none of them would carry it.
-    private void extendSiteLinks(CableRow row) {
-        if (!draft.isNew(row.id())) {
-            return;
-        }
-        List<SiteLink> links = draft.all(SiteLink.class);
-        for (SiteLink link : links) {
-            if (links.stream().noneMatch(other -> ends(other).equals(ends(link)) && other.carries(row.id()))) {
-                List<ElementId> networks = Stream.concat(link.networks().stream(), Stream.of(row.id())).toList();
-                draft.put(new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), networks));
-            }
-        }
-    }
-
-    private static Set<ElementId> ends(SiteLink link) {
-        return Set.copyOf(List.of(link.from(), link.to()));
     }
 
     private List<String> notes(List<String> newSwitches) {

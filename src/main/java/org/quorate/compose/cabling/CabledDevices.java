@@ -157,8 +157,12 @@ final class CabledDevices {
         return rows.stream().filter(row -> row.isWanted() && row.purpose() == purpose).findFirst();
     }
 
-    /// Whether a network is for Fibre Channel, which has no IP addresses and shares no switch with Ethernet.
     boolean isFibreChannel(Network network) {
+        return isFibreChannel(topology, network);
+    }
+
+    /// Whether a network is for Fibre Channel, which has no IP addresses and shares no switch with Ethernet.
+    static boolean isFibreChannel(Topology topology, Network network) {
         List<SharedStorage> users = topology.all(SharedStorage.class)
                 .filter(array -> array.ports().isEmpty() || !Ports.on(array, network.id()).isEmpty()).toList();
         return network.purpose() == Network.Purpose.STORAGE && !users.isEmpty()

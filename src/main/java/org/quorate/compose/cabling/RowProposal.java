@@ -24,6 +24,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 
 /// Proposes a row for each network of a design, and for each usual network that the design lacks.
@@ -234,7 +235,7 @@ final class RowProposal {
                 return false;
             }
             racks.add(place);
-            hasUplinks |= used.stream().anyMatch(device -> !device.uplinks().isEmpty());
+            hasUplinks |= used.stream().anyMatch(device -> !SwitchPairs.uplinks(topology, device).isEmpty());
         }
         return hasUplinks || racks.size() > racks.stream().map(DevicePlace::site).distinct().count();
     }

@@ -47,9 +47,15 @@ public final class SpareRings {
                 return OptionalInt.of(link);
             }
         }
+        return count == 0 ? OptionalInt.of(0) : nextLink(facts);
+    }
+
+    /// Returns the number of one more link. Empty: Corosync or DLM cannot use it.
+    public static OptionalInt nextLink(Facts facts) {
+        int count = facts.links().count();
         boolean takesAnother = count < facts.links().most() && facts.primitives(AgentTrait.LOCK_MANAGER).findAny().isEmpty()
                 && !new KnownAddresses(facts.topology(), facts).bindsToNetwork();
-        return count == 0 || takesAnother ? OptionalInt.of(count) : OptionalInt.empty();
+        return takesAnother ? OptionalInt.of(count) : OptionalInt.empty();
     }
 
     private static boolean canCarry(Network ring, int link, Topology topology) {

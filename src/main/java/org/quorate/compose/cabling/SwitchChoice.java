@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -18,6 +17,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 
 /// Chooses the switches for a network in a site or rack. It creates a switch only if no existing one fits.
@@ -52,7 +52,7 @@ final class SwitchChoice {
         DevicePlace own = DevicePlace.of(topology, device);
         Optional<Switch> borrowed = CablePattern.GENERAL.contains(row.pattern()) ? Optional.empty() : ofAnotherNetwork(row, device, own);
         if (borrowed.isPresent()) {
-            carry(borrowed.get().id(), row.id());
+            draft.carry(borrowed.get().id(), row.id());
             return borrowed.get().id();
         }
         DevicePlace place = row.pattern() == CablePattern.TOP_OF_RACK ? own : own.wholeSite();
@@ -65,7 +65,7 @@ final class SwitchChoice {
                 draft.put(
                         new Switch(next.id(), next.name(), next.place(), next.networks(), next.supplies(), cores(row, place.wholeSite())));
             }
-            carry(next.id(), row.id());
+            draft.carry(next.id(), row.id());
         }
         return group.get(index);
     }
@@ -76,12 +76,7 @@ final class SwitchChoice {
         Comparator<Switch> best = Comparator.<Switch, Boolean>comparing(each -> own.contains(each.id()))
                 .thenComparing(each -> !DevicePlace.of(topology, each).equals(place)).thenComparing(each -> !each.carries(row.id()));
         return draft.all(Switch.class).stream().filter(each -> serves(each, place.wholeSite()))
-                .filter(each -> each.carries(row.id()) || isForData(each)).min(best);
-    }
-
-    /// Adds a network to a switch and to the switches behind its uplinks.
-    void carry(ElementId device, ElementId network) {
-        carry(device, network, new HashSet<>());
+                .filter(each -> each.carries(row.id()) || draft.isForData(each)).min(best);
     }
 
     /// Records a cable.
@@ -98,7 +93,7 @@ final class SwitchChoice {
         Set<ElementId> avoided = avoided(row);
         Comparator<Switch> best = Comparator.<Switch>comparingInt(device -> -load(device, row.id()))
                 .thenComparing(device -> !device.networks().contains(row.id())).thenComparing(device -> !device.carries(row.id()))
-                .thenComparing(device -> !device.uplinks().isEmpty()).thenComparingInt(this::load);
+                .thenComparing(device -> !uplinks(device).isEmpty()).thenComparingInt(this::load);
         return draft.all(Switch.class).stream().filter(device -> !taken.contains(device.id()) && serves(device, place))
                 .filter(device -> device.carries(row.id()) || mayAlsoCarry(device, row))
                 .filter(device -> !avoided.contains(device.id()) || load(device, row.id()) > 0).min(best);
@@ -150,28 +145,20 @@ final class SwitchChoice {
     /// Rings, clients and IP storage share switches. Management and Fibre Channel have their own.
     private boolean mayAlsoCarry(Switch device, CableRow row) {
         if (row.purpose() == Network.Purpose.MANAGEMENT) {
-            return has(device, Network.Purpose.MANAGEMENT) && !isForData(device);
+            return draft.has(device, Network.Purpose.MANAGEMENT) && !draft.isForData(device);
         }
-        return isForData(device) && !devices.isFibreChannel(row.network());
-    }
-
-    private boolean isForData(Switch device) {
-        return has(device, Network.Purpose.CLUSTER) || has(device, Network.Purpose.SERVICE);
-    }
-
-    private boolean has(Switch device, Network.Purpose purpose) {
-        return draft.all(Network.class).stream().anyMatch(each -> each.purpose() == purpose && device.networks().contains(each.id()));
+        return draft.isForData(device) && !devices.isFibreChannel(row.network());
     }
 
     private List<ElementId> cores(CableRow row, DevicePlace site) {
         boolean isEthernet = !devices.isFibreChannel(row.network());
         List<ElementId> cores = draft.all(Switch.class).stream().filter(device -> serves(device, site))
                 .filter(device -> isUplink(device) || DevicePlace.of(topology, device).rack().isEmpty())
-                .filter(device -> device.carries(row.id()) || (isEthernet && isForData(device)))
+                .filter(device -> device.carries(row.id()) || (isEthernet && draft.isForData(device)))
                 .sorted(Comparator.comparing(device -> !isUplink(device))).limit(CORES).map(Switch::id)
                 .collect(Collectors.toCollection(ArrayList::new));
         // A new rack gets as many uplinks as the racks that the design has.
-        int wanted = topology.all(Switch.class).mapToInt(device -> device.uplinks().size()).filter(count -> count > 0).max().orElse(CORES);
+        int wanted = topology.all(Switch.class).mapToInt(device -> uplinks(device).size()).filter(count -> count > 0).max().orElse(CORES);
         while (cores.size() < Math.min(wanted, CORES)) {
             cores.add(add("core-1", site.site(), row).id());
         }
@@ -180,18 +167,11 @@ final class SwitchChoice {
     }
 
     private boolean isUplink(Switch device) {
-        return draft.all(Switch.class).stream().anyMatch(other -> other.uplinks().contains(device.id()));
+        return draft.all(Switch.class).stream().anyMatch(other -> uplinks(other).contains(device.id()));
     }
 
-    private void carry(ElementId id, ElementId network, Set<ElementId> visited) {
-        if (!visited.add(id)) {
-            return;
-        }
-        Switch device = draft.get(id, Switch.class);
-        if (!device.carries(network)) {
-            draft.put(device.withNetworks(Stream.concat(device.networks().stream(), Stream.of(network)).toList()));
-        }
-        device.uplinks().forEach(uplink -> carry(uplink, network, visited));
+    private List<ElementId> uplinks(Switch device) {
+        return SwitchPairs.uplinks(topology, device);
     }
 
     private Switch create(CableRow row, DevicePlace place) {

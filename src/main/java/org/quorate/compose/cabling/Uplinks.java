@@ -26,7 +26,11 @@ public final class Uplinks {
         String price = from.uplinks().isEmpty() ? ", and then reaches other switches only through it" : "";
         return Verdict.of(Offer.changing("Add uplink from " + from.name() + " to " + to.name(),
                 from.name() + " gets an uplink to " + to.name() + price,
-                withUplinks(from, Stream.concat(from.uplinks().stream(), Stream.of(to.id())))));
+                with(from, to.id())));
+    }
+
+    static Switch with(Switch device, ElementId uplink) {
+        return withUplinks(device, Stream.concat(device.uplinks().stream(), Stream.of(uplink)));
     }
 
     /// Replaces the uplink between two switches with another uplink.

@@ -17,7 +17,7 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
 /// Makes a Corosync link of each cluster network that an edit has connected to all cluster nodes.
-final class NewLinks {
+public final class NewLinks {
 
     private NewLinks() {
     }
@@ -41,9 +41,14 @@ final class NewLinks {
         if (number.isEmpty()) {
             return Edit.of("", same -> same);
         }
-        Design linked = Changes.corosync(design, corosync -> withLink(corosync, number.getAsInt(), ring));
-        Design addressed = new Numbering(linked, Facts.of(linked.topology())).furtherLink(number.getAsInt()).apply(linked);
+        Design addressed = linked(design, number.getAsInt(), ring);
         return Edit.of("", _ -> addressed).assuming(List.of(new Assumed("Corosync link " + number.getAsInt(), ring.name())));
+    }
+
+    /// Makes a network a Corosync link, and gives the cluster nodes their addresses on it.
+    public static Design linked(Design design, int number, Network ring) {
+        Design linked = Changes.corosync(design, corosync -> withLink(corosync, number, ring));
+        return new Numbering(linked, Facts.of(linked.topology())).furtherLink(number).apply(linked);
     }
 
     private static Corosync withLink(Corosync corosync, int number, Network ring) {

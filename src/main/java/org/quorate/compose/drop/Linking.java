@@ -12,6 +12,7 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.SiteLinks;
 import org.quorate.compose.cabling.Wiring;
 import org.quorate.compose.services.FurtherNode;
 import org.quorate.compose.services.Location;
@@ -156,10 +157,8 @@ public final class Linking {
     static Verdict sites(Draft draft, Site from, Site to) {
         boolean linked = draft.all(SiteLink.class).anyMatch(link -> link.from().equals(from.id()) && link.to().equals(to.id())
                 || link.from().equals(to.id()) && link.to().equals(from.id()));
-        Fresh fresh = draft.fresh();
-        String name = fresh.wanted(from.name() + "-" + to.name());
         return Verdict.of(Offer.adding("Connect " + from.name() + " and " + to.name(),
                 from.name() + " and " + to.name() + (linked ? " get another link" : " are connected"),
-                List.of(new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty()))));
+                List.of(SiteLinks.between(from, to, draft.fresh()))));
     }
 }

@@ -26,6 +26,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -117,9 +118,12 @@ public final class CableLinks {
             }
             case UPLINK -> {
                 ElementId to = cable.to().orElseThrow();
-                String caption = "uplink from " + name(cable.from()) + " to " + name(cable.to());
+                boolean isPair = topology.find(cable.from().element(), Switch.class).flatMap(device -> SwitchPairs.peer(topology, device))
+                        .equals(cable.to());
+                String caption = (isPair ? "link between %s and %s" : "uplink from %s to %s").formatted(name(cable.from()), name(cable.to()));
+                Link.End head = isPair ? Link.End.NONE : Link.End.TRIANGLE;
                 yield new Link(line.from().part("uplink " + to), LinkKind.UPLINK, caption, ends,
-                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, Link.End.TRIANGLE), "")
+                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, head), "")
                         .withLook(areInTwoSites(cable.from().element(), to, topology) ? LinkKind.SITES : LinkKind.UPLINK);
             }
             case SITE_LINK -> {

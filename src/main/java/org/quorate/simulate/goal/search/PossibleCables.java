@@ -36,6 +36,7 @@ import org.quorate.model.Site;
 import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.goal.MissingFact;
@@ -284,7 +285,8 @@ final class PossibleCables {
     private void addUplinks() {
         Set<ElementId> targets = new HashSet<>();
         SiteCables cables = SiteCables.of(topology);
-        switches.forEach(each -> each.uplinks().stream().filter(other -> !cables.join(each.id(), other)).forEach(targets::add));
+        switches.forEach(each -> SwitchPairs.uplinks(topology, each).stream().filter(other -> !cables.join(each.id(), other))
+                .forEach(targets::add));
         List<Set<ElementId>> ofHosts = topology.all(Host.class).map(host -> through(host.ports().stream())).distinct().toList();
         List<Set<ElementId>> ofObjects = new ArrayList<>(ofHosts);
         topology.all(SharedStorage.class).forEach(each -> ofObjects.add(through(each.ports().stream())));
@@ -293,7 +295,8 @@ final class PossibleCables {
         Set<ElementId> withHosts = ofHosts.stream().flatMap(Set::stream).collect(Collectors.toSet());
         Set<ElementId> cabled = ofObjects.stream().flatMap(Set::stream).collect(Collectors.toSet());
         for (Switch edge : switches) {
-            if (!edge.uplinks().isEmpty() || targets.contains(edge.id()) || cables.endAt(edge) || !cabled.contains(edge.id())) {
+            boolean hasUplinks = !SwitchPairs.uplinks(topology, edge).isEmpty();
+            if (hasUplinks || targets.contains(edge.id()) || cables.endAt(edge) || !cabled.contains(edge.id())) {
                 continue;
             }
             Set<ElementId> peers =

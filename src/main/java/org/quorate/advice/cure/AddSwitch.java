@@ -1,0 +1,119 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.advice.cure.Installation.Installed;
+import org.quorate.analysis.Facts;
+import org.quorate.compose.cabling.NewRing;
+import org.quorate.compose.cabling.SwitchPair;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Network;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.Port;
+import org.quorate.model.Ports;
+import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
+
+/// Adds a second switch beside one that has failed, with bonds across both or with a second Corosync link.
+final class AddSwitch implements StandardDesign {
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        return SwitchLoss.in(trouble).flatMap(loss -> candidates(loss).stream()).toList();
+    }
+
+    private static List<Candidate> candidates(SwitchLoss loss) {
+        Trouble trouble = loss.trouble();
+        Installation installation = new Installation(trouble);
+        Optional<ElementId> place = place(loss.failed(), installation);
+        if (!installation.isSameSite(place, loss.failed().place())) {
+            return inOtherSite(loss, place).stream().toList();
+        }
+        List<Candidate> candidates = new ArrayList<>();
+        if (hasOnlyLinkToItself(loss)) {
+            NewRing.of(trouble.design(), trouble.facts()).ifPresent(ring -> candidates.add(withSecondLink(loss, place, ring)));
+        }
+        List<ElementId> carried = Stream.concat(loss.bonded().stream(), loss.spareRing().stream()).toList();
+        Installed second = installed(loss, carried, place);
+        String label = "Add a second switch for %s%s".formatted(loss.names(carried), installation.in(place));
+        candidates.add(candidate(loss, Edit.of(label, design -> cabled(loss, second, loss.bonded(), design))));
+        return candidates;
+    }
+
+    /// Prefers another rack of the same site, so that the two switches do not fail with one rack.
+    private static Optional<ElementId> place(Switch failed, Installation installation) {
+        List<ElementId> places = installation.otherPlaces(failed);
+        Optional<ElementId> near = places.stream().filter(other -> installation.isSameSite(Optional.of(other), failed.place())).findFirst();
+        return failed.place().map(own -> near.orElse(installation.trouble().outage().works(own) || places.isEmpty() ? own : places.getFirst()));
+    }
+
+    /// Whether Corosync has one link, on a network of its own that only the failed switch carries. Without a network for the clients,
+    /// they use that of Corosync, and a second link would hide from the cluster that they are cut off.
+    private static boolean hasOnlyLinkToItself(SwitchLoss loss) {
+        Facts facts = loss.trouble().facts();
+        if (facts.links().count() != 1 || !facts.links().isKnet() || loss.rings().size() != 1) {
+            return false;
+        }
+        ElementId ring = loss.rings().getFirst();
+        boolean hasClientNetwork =
+                facts.topology().all(Network.class).anyMatch(each -> each.purpose() == Network.Purpose.SERVICE && !each.id().equals(ring));
+        return hasClientNetwork && facts.nodes().clusterNodes().stream().allMatch(node -> facts.topology().find(node.machine(), Host.class)
+                .filter(host -> Ports.on(host, ring).stream().map(Port::through).toList().equals(List.of(Optional.of(loss.failed().id()))))
+                .isPresent());
+    }
+
+    private static Candidate withSecondLink(SwitchLoss loss, Optional<ElementId> place, NewRing ring) {
+        List<ElementId> bonded = loss.all().stream().filter(loss.shared()::contains).toList();
+        Installed second = installed(loss, Stream.concat(Stream.of(ring.network().id()), bonded.stream()).toList(), place);
+        String label = "Add a second switch for Corosync link %d%s%s".formatted(ring.link(),
+                bonded.isEmpty() ? "" : ", " + loss.names(bonded), new Installation(loss.trouble()).in(place));
+        Edit cabling = Edit.of(label, design -> ring.cabled(cabled(loss, second, bonded, design), Optional.of(second.equipment().id())));
+        return NewLink.needingAddresses(candidate(loss, NewLink.over(ring, cabling)), ring);
+    }
+
+    private static Design cabled(SwitchLoss loss, Installed second, List<ElementId> bonded, Design design) {
+        ElementId id = second.equipment().id();
+        return new SwitchPair(loss.failed().id(), id).withSeparatePdus(loss.sharedWith(id, bonded, added(second, design)));
+    }
+
+    /// The devices of that site use the new switch instead of the failed one. Empty: the site has no such device.
+    private static Optional<Candidate> inOtherSite(SwitchLoss loss, Optional<ElementId> place) {
+        Trouble trouble = loss.trouble();
+        Installation installation = new Installation(trouble);
+        Optional<ElementId> site = installation.site(place);
+        List<Port> cables = new ArrayList<>();
+        Predicate<Element> isLocal = device -> installation.site(Optional.of(device.id())).equals(site);
+        trouble.facts().topology().all(PhysicalElement.class).filter(isLocal).forEach(device -> cables.addAll(Ports.all(device)));
+        List<ElementId> networks = cables.stream().filter(port -> port.through().equals(Optional.of(loss.failed().id()))).map(Port::network)
+                .distinct().toList();
+        if (Collections.disjoint(networks, loss.all())) {
+            return Optional.empty();
+        }
+        Installed second = installed(loss, networks, place);
+        SwitchPair pair = new SwitchPair(loss.failed().id(), second.equipment().id());
+        Edit edit = Edit.of("Add a second switch for %s%s".formatted(loss.names(networks), installation.in(place)),
+                design -> pair.moved(added(second, design), networks, isLocal));
+        return Optional.of(candidate(loss, edit).needing(
+                "Move the cables of the devices beside %s from %s to it.".formatted(second.equipment().name(), loss.failed().name())));
+    }
+
+    private static Installed installed(SwitchLoss loss, List<ElementId> networks, Optional<ElementId> place) {
+        return new Installation(loss.trouble()).installed(SwitchPair.copy(loss.trouble().design(), loss.failed(), networks), place);
+    }
+
+    private static Design added(Installed second, Design design) {
+        return SwitchPair.withSwitch(Edit.put("", second.feeds()).apply(design), (Switch) second.equipment());
+    }
+
+    private static Candidate candidate(SwitchLoss loss, Edit edit) {
+        return Bonding.needed(new Candidate(edit, Optional.of(loss.failed().id()), Effort.EQUIPMENT), loss.trouble().design());
+    }
+}
