@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.advice.ChangedDesign.Change;
 import org.quorate.diff.instructions.Instructions;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.Rules;
 import org.quorate.rules.goals.CauseCase;
 import org.quorate.simulate.goal.GoalMiss;
@@ -61,9 +62,10 @@ final class Obstacles {
     /// @param isComplete false if the search has reached its limit
     NoAdvice noAdvice(boolean isComplete) {
         List<String> reasons = new ArrayList<>();
+        boolean isPowerFailure = weakness.misses().stream().limit(1).anyMatch(miss -> miss.kind() == FailureKind.POWER);
         for (CauseChain cause : deepest) {
-            String cure = rules.page(GoalMiss.RULE).flatMap(page -> page.fixOfCase(CauseCase.of(unchanged.facts(), cause.root(), false)))
-                    .map(Markdown::plain).orElse("");
+            String caseId = CauseCase.of(unchanged.facts(), cause.root(), isPowerFailure);
+            String cure = rules.page(GoalMiss.RULE).flatMap(page -> page.fixOfCase(caseId)).map(Markdown::plain).orElse("");
             reasons.add((reasons.isEmpty() ? "" : "Further cause: " + cause.summary() + " ") + "Possible fix: " + cure);
         }
         rejected.ifPresent(reasons::add);
