@@ -32,7 +32,10 @@ import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.rules.DesignCheck;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// Data on the disks of nodes gets DRBD in a pair, and otherwise shared storage.
@@ -89,7 +92,19 @@ class LocalDisksAdviceTest {
     @Test
     void theSetupOfDrbdIsManualWork() throws IOException {
         assertThat(Advise.first(draft("data/local-disks")).text()).contains("protocol C", "create-md", "resource-and-stonith",
-                "box2 to /dev/drbd/by-res/box2/0 on n2");
+                "box2 to /dev/drbd/by-res/box2/0 on n2", "Replicate the volume box2 from disk2 to disk1.",
+                "Use /dev/drbd/by-res/box1/0 for the disks of box1.");
+    }
+
+    @Test
+    void drbdBetweenTwoSitesNeedsNoStorageWitness() throws IOException {
+        Plan plan = Advise.goals(draft("data/local-disks", "[host]", "[site]", "  hosts: [{name: n1..n2,",
+                "  sites: [{name: room1..room2}]\n  hosts: [{name: n1..n2, watchdog: /dev/watchdog, place: \"room{n}\","));
+        CheckedDesign after = plan.advice().getLast().after();
+
+        assertThat(after.design().topology().all(Clone.class)).hasSize(2);
+        assertThat(after.goals().required()).allMatch(GoalCell::isPromised).flatMap(GoalCell::conditions).map(Assumption::fact)
+                .doesNotContain(MissingFact.WITNESS);
     }
 
     @Test

@@ -51,6 +51,13 @@ public final class Mirrors {
         return Collections.unmodifiableList(uses);
     }
 
+    /// Whether a resource replicates a volume between machines. The cluster then chooses the copy that serves, and needs no witness.
+    public boolean isReplicatedByCluster(SharedVolume volume) {
+        PlaceTree places = PlaceTree.of(facts.topology());
+        List<Use> own = uses.stream().filter(use -> use.copies().stream().map(Element::id).toList().equals(volume.copies())).toList();
+        return !own.isEmpty() && own.stream().allMatch(use -> !use.isUnreplicated() && use.copies().stream().allMatch(places::isInMachine));
+    }
+
     private void add(Element user, List<Flow> flows) {
         for (Flow flow : flows) {
             List<SharedStorage> copies = flow.destinations().stream().flatMap(copy -> copy.needs().stream().limit(1))

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.diff.instructions.Delta.Changed;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.Names;
 
 /// Describes new volumes and SBD disks, mirrors with their witnesses, and moved disks.
 record StorageInstructions(Delta delta) {
@@ -40,7 +42,8 @@ record StorageInstructions(Delta delta) {
         List<ElementId> mirrors = Delta.without(lun.mirrors(), old.map(Lun::mirrors).orElse(List.of()));
         if (!mirrors.isEmpty()) {
             String witness = lun.witness().map(site -> ", with a witness in " + delta.name(site)).orElse("");
-            sentences.add("Mirror", storage, " to " + delta.namesOf(mirrors) + witness);
+            String start = PlaceTree.of(delta.after()).isInMachine(storage) ? "Replicate the volume %s from".formatted(lun.name()) : "Mirror";
+            sentences.add(start, storage, " to " + delta.namesOf(mirrors) + witness);
         } else if (old.isEmpty()) {
             sentences.add("Create the volume %s on".formatted(lun.name()), storage, "");
         } else if (lun.witness().isPresent() && !lun.witness().equals(old.get().witness())) {
@@ -60,6 +63,10 @@ record StorageInstructions(Delta delta) {
                 List<ElementId> origins = Delta.without(vm.old().storage(), vm.now().storage());
                 String origin = origins.isEmpty() ? "" : " from " + delta.namesOf(origins);
                 sentences.add("Move the disks of", vm.now(), origin + " to " + delta.namesOf(targets));
+            }
+            List<String> disks = Delta.without(vm.now().disks(), vm.old().disks());
+            if (!disks.isEmpty()) {
+                sentences.add("Use %s for the disks of".formatted(Names.listed(disks)), vm.now(), "");
             }
         }
         return sentences.cover(delta, Delta::names);

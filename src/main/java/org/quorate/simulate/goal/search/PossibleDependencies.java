@@ -18,6 +18,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.SharedVolume;
 import org.quorate.analysis.StorageUse;
 import org.quorate.analysis.UncabledQnetd;
+import org.quorate.analysis.storage.Mirrors;
 import org.quorate.analysis.storage.UnknownData;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -217,7 +218,8 @@ final class PossibleDependencies {
         for (SharedVolume volume : SharedVolume.in(topology)) {
             List<Optional<ElementId>> located = volume.copies().stream().map(tree::site).distinct().toList();
             boolean isUnplaced = located.contains(Optional.<ElementId>empty());
-            if (volume.copies().size() > 1 && volume.lun().witness().isEmpty() && (located.size() > 1 || isUnplaced)) {
+            if (volume.copies().size() > 1 && volume.lun().witness().isEmpty() && (located.size() > 1 || isUnplaced)
+                    && !Mirrors.of(facts).isReplicatedByCluster(volume)) {
                 all.add(new PossibleDependency(MissingFact.WITNESS, Part.of(volume.copies().getFirst()),
                         "the storage witness of " + volume.lun().name(),
                         isUnplaced ? sites : located.stream().flatMap(Optional::stream).toList(),
