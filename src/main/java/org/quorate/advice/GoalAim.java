@@ -29,9 +29,10 @@ import org.quorate.text.Ranges;
 /// Asks for a design that meets all its goals.
 final class GoalAim implements Aim {
 
-    /// A cure for a site often also covers its racks, and so on. Returns and cold starts include the failures of hosts.
-    private static final List<FailureKind> WIDEST_FIRST = List.of(FailureKind.SITE, FailureKind.RACK, FailureKind.POWER,
-            FailureKind.NETWORK,
+    /// A cure for a site often also covers its racks, and so on. With a second switch, each switch needs only one feed.
+    /// Returns and cold starts include the failures of hosts.
+    private static final List<FailureKind> WIDEST_FIRST = List.of(FailureKind.SITE, FailureKind.RACK, FailureKind.NETWORK,
+            FailureKind.POWER,
             FailureKind.STORAGE, FailureKind.HOST, FailureKind.CRASH, FailureKind.NODES, FailureKind.RETURN, FailureKind.COLD_START);
 
     @Override

@@ -3,6 +3,7 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
@@ -16,6 +17,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -128,13 +130,21 @@ final class NeededHardware {
         for (Host host : before.all(Host.class).filter(each -> each.memory().isPresent()).toList()) {
             ofHosts += after.find(host.id(), Host.class).flatMap(Host::memory).orElse(0) - host.memory().orElseThrow();
         }
-        long ofNodes = addedParts(ClusterNode.class, node -> memory(node.utilization()))
-                + addedParts(Primitive.class, each -> each.isRemoteConnection() ? memory(each.utilization()) : 0);
+        long ofNodes = addedMemory(ClusterNode.class, ClusterNode::utilization) + addedMemory(RemoteNodeEntry.class, RemoteNodeEntry::utilization)
+                + addedMemory(Primitive.class, each -> each.isRemoteConnection() ? each.utilization() : List.of());
         return Math.max(ofHosts, ofNodes);
     }
 
+    /// A node's first utilization only states the memory that it has.
+    private <E extends Element> long addedMemory(Class<E> type, Function<E, List<NvSet>> utilization) {
+        return addedParts(type, node -> {
+            boolean wasStated = before.find(node.id(), type).filter(old -> memory(utilization.apply(old)) > 0).isPresent();
+            return wasStated ? memory(utilization.apply(node)) : 0;
+        });
+    }
+
     private static long memory(List<NvSet> utilization) {
-        Map<String, Integer> offered = Capacity.amounts(utilization);
-        return MissingCapacity.IN_MEBIBYTES.stream().mapToInt(name -> offered.getOrDefault(name, 0)).max().orElse(0);
+        return Capacity.amounts(utilization).entrySet().stream().filter(each -> MissingCapacity.isInMebibytes(each.getKey(), each.getValue()))
+                .mapToInt(Map.Entry::getValue).max().orElse(0);
     }
 }

@@ -7,6 +7,7 @@ import static org.quorate.simulate.goal.search.WeakDesigns.read;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.app.files.Run;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Site;
@@ -83,7 +84,8 @@ class AdvicePriceTest {
 
     @Test
     void theSecondPowerCordIsMovedToAnotherFeed() {
-        Design design = read("array-on-one-switch", "(iSCSI, supplies: )" + BOTH_FEEDS, "$1[{source: dc-feed-a}, {source: dc-feed-a}]");
+        Design design = read("array-on-one-switch", "dc-sw1}], luns", "dc-sw2}], luns", "(iSCSI, supplies: )" + BOTH_FEEDS,
+                "$1[{source: dc-feed-a}, {source: dc-feed-a}]");
         Advice found = Advise.first(design);
 
         assertThat(found.changes()).containsExactly("Connect one power supply of array to dc-feed-b");

@@ -11,6 +11,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
@@ -127,7 +129,7 @@ class ScenarioAdviceTest {
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
                         "Fence node1 through the PDU outlets (pdu) as the last level"),
                 row("the cause is cured, not the wait for it", five(), "host1 host2", "Enable watchdog fencing"),
-                row("power for the host", powered(), "A", "Connect a second power supply of host1 to B"),
+                row("power for the host", powered(), "A", "Connect a second power supply of host1 to pdu2"),
                 row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Move one power cord of host1 to pdu2"),
                 row("power for a switch", net().feed("A").feed("B").change(Switch.class, "sw", each -> each.withSupplies(List.of(
                         new PowerSupply(Optional.of(Designs.id("A")),
@@ -188,7 +190,10 @@ class ScenarioAdviceTest {
     void noAdviceLetsTwoResourcesManageOneUnit() throws UnclearEventException {
         Design design = FixedDesigns.named("three-node-remotes-guests");
 
-        assertThat(Advise.scenario(design, "rack-a").proposals()).singleElement().isInstanceOf(NoAdvice.class);
+        Facts after = Facts.of(Advise.scenario(design, "rack-a").edit().orElseThrow().apply(design).topology());
+
+        assertThat(after.locations().allowed(after.resources().find("backup-1").orElseThrow())).extracting(Node::name)
+                .containsExactly("remote1", "remote3");
     }
 
     @Test

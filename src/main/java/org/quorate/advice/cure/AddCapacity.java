@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
@@ -19,6 +20,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -26,17 +28,21 @@ import org.quorate.simulate.goal.search.MissingCapacity;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
-import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// Gives each eligible cluster node the capacity that the fullest one lacks. Any of them can be the one that takes over.
-final class AddCapacity implements Cure {
+/// Gives each eligible cluster or remote node the capacity that the fullest one lacks. Any of them can be the one that takes over.
+enum AddCapacity implements Cure {
+
+    /// Adds only memory, and at most doubles it.
+    MEMORY,
+    /// Adds what usually needs other hosts, such as CPUs.
+    OTHER;
 
     /// Memory is bought in steps, which also leave the host some for itself. In MiB.
     private static final int MEMORY_STEP = 16 * 1024;
-    private static final int MOST_HOSTS = 4;
+    
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -48,10 +54,12 @@ final class AddCapacity implements Cure {
             Map<String, Integer> lacking = MissingCapacity.lacking(facts.capacity(), load, node);
             lacking.forEach((name, amount) -> missing.merge(name, amount, Math::max));
             if (!lacking.isEmpty()) {
-                load.forEach(resource -> hosts.addAll(facts.locations().allowedClusterNodes(resource)));
+                load.stream().filter(resource -> !facts.capacity().demand(resource).isEmpty())
+                        .flatMap(resource -> facts.locations().allowed(resource).stream()).filter(each -> each.kind() == node.kind())
+                        .forEach(hosts::add);
             }
         });
-        if (missing.isEmpty()) {
+        if (hosts.isEmpty()) {
             return List.of();
         }
         // An earlier cure may have copied the sizes into utilization attributes.
@@ -59,34 +67,45 @@ final class AddCapacity implements Cure {
         if (isBySize) {
             missing.replaceAll((_, amount) -> (amount / MEMORY_STEP + 1) * MEMORY_STEP);
         }
-        List<Node> nodes = facts.nodes().clusterNodes().stream().filter(hosts::contains).toList();
+        List<Node> nodes = facts.nodes().all().stream().filter(hosts::contains).toList();
+        Map<String, Integer> offered = facts.capacity().offer(nodes.getFirst());
+        boolean isUpgrade = missing.entrySet().stream()
+                .allMatch(each -> (isBySize || isMemory(each.getKey(), offered)) && each.getValue() <= offered.getOrDefault(each.getKey(), 0));
+        if (isUpgrade != (this == MEMORY)) {
+            return List.of();
+        }
         String label = "Add %s to %s%s".formatted(amounts(missing, nodes.getFirst(), trouble), nodes.size() > 1 ? "each of " : "",
-                Ranges.of(nodes.stream().map(Node::name).toList())) + moreHosts(List.copyOf(loads.keySet()), trouble);
+                Ranges.of(nodes.stream().map(Node::name).toList()));
         return List.of(Candidate.of(label, Optional.of(nodes.getFirst().element()), Candidate.Effort.EQUIPMENT,
                 design -> enlarged(design, nodes, missing, facts.capacity(), isBySize))
                 .needing("Upgrade one host at a time, while it is in standby.").asTotal());
     }
 
-    /// Returns what runs on each remaining cluster node. A resource without room goes to the eligible node that lacks the least.
+    /// Returns what runs on each remaining node. A resource without room goes to the eligible node that lacks the least.
     private static Map<Node, List<Primitive>> loads(Trouble trouble) {
         Facts facts = trouble.facts();
         Map<Node, List<Primitive>> loads = new LinkedHashMap<>();
-        trouble.usable().filter(Node::isClusterNode).forEach(node -> loads.put(node, new ArrayList<>()));
-        List<Primitive> homeless = new ArrayList<>();
+        trouble.usable().filter(node -> node.isClusterNode() || (node.kind() == Node.Kind.REMOTE && facts.capacity().isByUtilization()
+                && !facts.capacity().offer(node).isEmpty())).forEach(node -> loads.put(node, new ArrayList<>()));
         for (Fate fate : trouble.last().fates()) {
             if (facts.resources().find(fate.resource()).orElse(null) instanceof Primitive resource) {
                 fate.to().flatMap(facts.nodes()::find).map(loads::get).ifPresent(load -> load.add(resource));
-                if (fate.to().isEmpty() && fate.reason().equals(Optional.of(new FateReason.Unplaced(Reason.CAPACITY)))) {
-                    homeless.add(resource);
-                }
             }
         }
-        for (Primitive resource : homeless) {
+        for (Primitive resource : withoutRoom(trouble)) {
             loads.entrySet().stream().filter(each -> facts.locations().allows(resource, each.getKey()))
                     .min(Comparator.comparingInt(each -> shortfall(facts.capacity(), each.getKey(), each.getValue(), resource)))
                     .ifPresent(each -> each.getValue().add(resource));
         }
         return loads;
+    }
+
+    /// Returns a resource once for each of its instances that is stopped for lack of capacity.
+    static List<Primitive> withoutRoom(Trouble trouble) {
+        return trouble.last().fates().stream()
+                .filter(fate -> fate.to().isEmpty() && fate.reason().equals(Optional.of(new FateReason.Unplaced(Reason.CAPACITY))))
+                .flatMap(fate -> trouble.facts().resources().find(fate.resource()).stream()).filter(Primitive.class::isInstance)
+                .map(Primitive.class::cast).toList();
     }
 
     private static int shortfall(Capacity capacity, Node node, List<Primitive> load, Primitive added) {
@@ -109,7 +128,7 @@ final class AddCapacity implements Cure {
         totals.forEach((name, total) -> {
             if (total > 0) {
                 phrases.add(!capacity.isByUtilization() ? new MemorySize(total) + " of memory"
-                        : isMemory(name) ? "%s of memory (%s)".formatted(new MemorySize(total), name) : total + " units of " + name);
+                        : isMemory(name, capacity.offer(node)) ? "%s of memory (%s)".formatted(new MemorySize(total), name) : total + " units of " + name);
             }
         });
         return Names.listed(phrases);
@@ -119,32 +138,17 @@ final class AddCapacity implements Cure {
         return facts.topology().find(node.machine(), Machine.class).flatMap(Machine::memory).orElse(0);
     }
 
-    private static boolean isMemory(String attribute) {
-        return MissingCapacity.IN_MEBIBYTES.contains(attribute);
-    }
-
-    /// Names the alternative, which follows from the sizes alone.
-    private static String moreHosts(List<Node> remaining, Trouble trouble) {
-        Facts facts = trouble.unchanged().facts();
-        List<Node> hosts = new ArrayList<>(remaining);
-        for (int added = 0; added <= MOST_HOSTS; added++) {
-            if (facts.capacity().homeless(hosts, facts.locations()::allows).isEmpty()) {
-                return added == 0 ? ""
-                        : " (by size, %s like %s would also do)".formatted(Count.of(added, "more host"), hosts.getLast().name());
-            }
-            hosts.add(remaining.getFirst());
-        }
-        return "";
+    private static boolean isMemory(String attribute, Map<String, Integer> offered) {
+        return MissingCapacity.isInMebibytes(attribute, offered.getOrDefault(attribute, 0));
     }
 
     private static Design enlarged(Design design, List<Node> nodes, Map<String, Integer> missing, Capacity capacity, boolean isBySize) {
-        int memory = missing.entrySet().stream().filter(each -> isBySize || isMemory(each.getKey()))
+        int memory = missing.entrySet().stream().filter(each -> isBySize || isMemory(each.getKey(), capacity.offer(nodes.getFirst())))
                 .mapToInt(Map.Entry::getValue).max().orElse(0);
         Design enlarged = design;
         for (Node node : nodes) {
             if (capacity.isByUtilization()) {
-                enlarged =
-                        Changes.element(enlarged, node.element(), ClusterNode.class, each -> withMore(each, missing, capacity.offer(node)));
+                enlarged = withUtilization(enlarged, node, sets -> withMore(sets, missing, capacity.offer(node)));
             }
             Optional<Host> host = enlarged.topology().find(node.machine(), Host.class).filter(each -> each.memory().isPresent());
             if (host.isPresent()) {
@@ -155,12 +159,20 @@ final class AddCapacity implements Cure {
         return enlarged;
     }
 
-    private static ClusterNode withMore(ClusterNode node, Map<String, Integer> missing, Map<String, Integer> offered) {
-        List<NvSet> utilization = node.utilization();
+    private static Design withUtilization(Design design, Node node, UnaryOperator<List<NvSet>> change) {
+        if (node.isClusterNode()) {
+            return Changes.element(design, node.element(), ClusterNode.class, each -> each.withUtilization(change.apply(each.utilization())));
+        }
+        return design.topology().named(RemoteNodeEntry.class, node.name())
+                .map(entry -> Edit.put("", entry.withUtilization(change.apply(entry.utilization()))).apply(design)).orElse(design);
+    }
+
+    private static List<NvSet> withMore(List<NvSet> present, Map<String, Integer> missing, Map<String, Integer> offered) {
+        List<NvSet> utilization = present;
         for (Map.Entry<String, Integer> amount : missing.entrySet()) {
             int total = offered.getOrDefault(amount.getKey(), 0) + amount.getValue();
             utilization = NvSet.with(utilization, amount.getKey(), Optional.of(Value.of(Integer.toString(total))));
         }
-        return node.withUtilization(utilization);
+        return utilization;
     }
 }

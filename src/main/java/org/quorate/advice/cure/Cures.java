@@ -17,34 +17,34 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
 
     public static Cures of(CauseChain.Kind kind) {
         return switch (kind) {
-            case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new ReplicateDisks(), new MoveData(), new MirrorStorage(),
+            case DEPENDENCY -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new ReplicateDisks(), new MoveData(), new MirrorStorage(),
                     new MoveDependency(), new SecondPath(), new AddSwitch()), List.of(FINDING));
             case WITNESS -> only(new MoveWitness());
-            case PATH -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new MovePowerCord(),
-                    new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
+            case PATH -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(), new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
                     List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(), new AllowElsewhere(), new FenceByWatchdog()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
-            case QUORUM -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new MoveDependency(), new AddSiteLink(),
+            case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(), new AddSiteLink(),
                     new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(), new KeepDeviceVotes(),
-                    MoveHost.WITHIN_SITE), List.of(MoveHost.TO_OTHER_SITE, FINDING));
-            case FENCING -> new Cures(List.of(FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(), new FenceTogether(),
-                    new SecondFeed(), new MovePowerCord(), new FenceByWatchdog(), new AddQuorumDevice(), new UseRedundantAddress(),
+                    MoveHost.WITHIN_SITE), List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
+            case FENCING -> new Cures(List.of(new MovePowerCord(), FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(), new FenceTogether(),
+                    new SecondSupply(), new SecondFeed(), new FenceByWatchdog(), new AddQuorumDevice(), new UseRedundantAddress(),
                     new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MoveDependency()), List.of());
-            case NODES, INSTANCES -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), MoveHost.WITHIN_SITE,
+            case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(), new SecondFeed(), MoveHost.WITHIN_SITE,
                     new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
-                    List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING));
+                    List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
             case BAN -> only(new RemoveBan());
-            case CAPACITY, STRATEGY -> new Cures(List.of(FINDING, new PlaceBySize(), new AddCapacity()), List.of());
+            case CAPACITY, STRATEGY -> new Cures(List.of(FINDING, new CorrectAttribute(), new PlaceBySize(), AddCapacity.MEMORY, new AddNode()),
+                    List.of(AddCapacity.OTHER));
             case THRESHOLD -> only(new RaiseThreshold());
             case REPLICA -> new Cures(List.of(FINDING, new AddStandby()), List.of());
             case DATA_LOSS -> new Cures(List.of(new ReplicateSynchronously(), new AddStandby()), List.of());
             case RACE -> new Cures(List.of(new DelayFencing(), new AddQuorumDevice()), List.of());
             case TIME -> new Cures(List.of(FINDING, new FenceTogether(), new ShortenMonitor(), new SkipRetries()),
-                    List.of(new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new SecondPath(), new AddSwitch()));
+                    List.of(new MovePowerCord(), new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(), new SecondPath(), new AddSwitch()));
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
-            case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING));
-            case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new AllowElsewhere()));
+            case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING, new AddNode()));
+            case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddNode()));
             case FAULT, SETTING, TIMEOUT, TWO_WRITERS, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);
         };
     }

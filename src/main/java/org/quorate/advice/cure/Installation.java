@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.compose.drop.NewFeed;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -120,17 +122,12 @@ record Installation(Trouble trouble) {
                 .map(PowerFeed::id).toList();
     }
 
-    List<PowerFeed> newFeeds(Optional<ElementId> site, int count) {
-        String prefix = site.map(id -> trouble.topology().find(id).map(Element::name).orElse(id.value())).orElse("new");
-        List<PowerFeed> feeds = new ArrayList<>();
-        for (int number = 1; feeds.size() < count; number++) {
-            String name = prefix + "-feed" + (number == 1 ? "" : "-" + number);
-            if (trouble.freeName(name).equals(name)) {
-                ElementId id = NaturalId.free(trouble.topology().elements(), PowerFeed.class, name);
-                feeds.add(new PowerFeed(id, name, site, Optional.empty(), Optional.empty(), false));
-            }
+    private List<PowerFeed> newFeeds(Optional<ElementId> site, int count) {
+        Design design = trouble.design();
+        for (int i = 0; i < count; i++) {
+            design = NewFeed.unused(design, trouble.facts(), site).edit().apply(design);
         }
-        return feeds;
+        return design.topology().all(PowerFeed.class).filter(feed -> trouble.topology().find(feed.id()).isEmpty()).toList();
     }
 
     private ElementId feed(ElementId source) {

@@ -3,19 +3,22 @@ package org.quorate.advice.cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.PowerSupply;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
-import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.PowerSources;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
-/// Moves the only power cord of a host, switch or array to an existing source, if another one of its kind loses power with it.
-/// [SecondFeed] moves one of several cords.
+/// Moves power cords to existing sources: one of several cords, or the only cord of an object that loses power with another of its kind.
 final class MovePowerCord implements Cure {
 
     private static final int MOST_OF_A_KIND = 2;
+    private static final int NAMED = 3;
 
     @Override
     public boolean isRepeatable() {
@@ -24,24 +27,34 @@ final class MovePowerCord implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> dark = SecondFeed.withoutPower(trouble);
+        List<Equipment> down = Repowering.withoutPower(trouble);
+        if (down.isEmpty()) {
+            return List.of();
+        }
+        PowerSources sources = new PowerSources(trouble.facts());
+        Function<Equipment, Optional<String>> target = each -> sources.independent(each, trouble.outage()::works).map(Element::name);
         List<Candidate> candidates = new ArrayList<>();
+        // Every object with all its cords on one feed has the same weakness.
+        List<Equipment> several = trouble.topology().all(Equipment.class)
+                .filter(each -> each.supplies().size() > 1 && (down.contains(each) || isOnOneFeed(each, sources)))
+                .filter(each -> target.apply(each).isPresent()).toList();
+        if (several.stream().anyMatch(down::contains)) {
+            String label = "Connect one power supply of %s to %s".formatted(Ranges.of(several.stream().map(Element::name).toList()),
+                    Names.listed(several.stream().flatMap(each -> target.apply(each).stream()).distinct().toList(), NAMED));
+            candidates.add(new Repowering(trouble, several, List.of()).candidate(label, Effort.RECABLING));
+        }
         for (Class<? extends Equipment> kind : List.of(Switch.class, SharedStorage.class, Host.class)) {
-            List<Equipment> alike = dark.stream().filter(kind::isInstance).toList();
-            alike.stream().skip(1).filter(each -> each.supplies().size() == 1).limit(MOST_OF_A_KIND)
-                    .forEach(each -> moving(each, trouble).ifPresent(candidates::add));
+            List<Equipment> single = down.stream().filter(kind::isInstance).skip(1)
+                    .filter(each -> each.supplies().size() == 1 && target.apply(each).isPresent()).limit(MOST_OF_A_KIND).toList();
+            for (Equipment equipment : single) {
+                String label = "Move the power cord of %s to %s".formatted(equipment.name(), target.apply(equipment).orElseThrow());
+                candidates.add(new Repowering(trouble, List.of(), List.of(equipment)).candidate(label, Effort.RECABLING));
+            }
         }
         return candidates;
     }
 
-    private static Optional<Candidate> moving(Equipment equipment, Trouble trouble) {
-        Source source = Source.in(equipment.place(), equipment, equipment.supplies(), trouble);
-        if (source.added().isPresent()) {
-            return Optional.empty();
-        }
-        Equipment moved = equipment.withSupplies(List.of(new PowerSupply(Optional.of(source.id()), Optional.empty())));
-        String label = "Move the power cord of %s to %s".formatted(equipment.name(), source.name());
-        return Optional.of(new Candidate(Edit.put(label, moved), Optional.of(equipment.id()), Effort.RECABLING)
-                .needing("%s is off while its only cord is moved.".formatted(equipment.name())));
+    private static boolean isOnOneFeed(Equipment equipment, PowerSources sources) {
+        return sources.origins(equipment).size() == 1 && equipment.supplies().stream().allMatch(supply -> supply.source().isPresent());
     }
 }

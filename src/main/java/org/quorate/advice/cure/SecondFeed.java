@@ -1,79 +1,101 @@
 package org.quorate.advice.cure;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
-import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.PowerSupply;
-import org.quorate.model.SharedStorage;
+import org.quorate.model.Network;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
-import org.quorate.model.edit.Edit;
-import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.text.Names;
+import org.quorate.model.Topology;
+import org.quorate.simulate.fencing.PowerSources;
+import org.quorate.text.Groups;
+import org.quorate.text.Ranges;
 
-/// What went dark gets power from where there still is some: a further power supply, or another source for one of several.
-final class SecondFeed implements Cure {
+/// Connects everything that depends on one feed to a second feed, with the PDUs and power supplies that this needs.
+///
+/// Many switches cannot take a second supply, so the first candidate puts the two switches of a pair on different feeds instead.
+final class SecondFeed implements StandardDesign {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> dark = withoutPower(trouble);
-        List<Equipment> withSeveralCords = dark.stream().filter(each -> each.supplies().size() > 1).toList();
-        Stream<List<Equipment>> byKind = Stream.of(Host.class, Switch.class, SharedStorage.class, Equipment.class)
-                .map(kind -> dark.stream().filter(kind::isInstance).toList());
-        return Stream.concat(byKind, Stream.of(withSeveralCords)).distinct().flatMap(some -> feeding(some, trouble).stream()).toList();
-    }
-
-    static List<Equipment> withoutPower(Trouble trouble) {
-        return trouble.topology().all(Equipment.class).filter(each -> isDark(each, trouble)).toList();
-    }
-
-    private static boolean isDark(Equipment thing, Trouble trouble) {
-        List<PowerSupply> supplies = thing.supplies();
-        return !trouble.outage().works(thing.id()) && trouble.works(thing.place()) && !supplies.isEmpty()
-                && IntStream.range(0, supplies.size()).noneMatch(
-                        i -> trouble.works(supplies.get(i).source()) && trouble.outage().works(Part.supply(thing.id(), i + 1)));
-    }
-
-    private static Optional<Candidate> feeding(List<Equipment> dark, Trouble trouble) {
-        if (dark.isEmpty()) {
-            return Optional.empty();
+        List<Equipment> down = Repowering.withoutPower(trouble);
+        if (down.isEmpty()) {
+            return List.of();
         }
-        Map<ElementId, Source> sources = new LinkedHashMap<>();
-        dark.forEach(thing -> sources.put(thing.id(), Source.in(thing.place(), thing, thing.supplies(), trouble)));
-        String from = Names.listed(sources.values().stream().map(Source::name).distinct().toList(), 3);
-        boolean single = dark.stream().allMatch(thing -> thing.supplies().size() == 1);
-        String names = Names.listed(dark.stream().map(Element::name).toList(), 3);
-        String label = single ? "Add a second power supply to %s, connected to %s".formatted(names, from) : "Connect one power supply of %s to %s".formatted(names, from);
-        boolean onlyMovesCords = dark.stream().allMatch(thing -> thing.supplies().size() > 1)
-                && sources.values().stream().allMatch(source -> source.added().isEmpty());
-        Effort effort = onlyMovesCords ? Effort.RECABLING : Effort.EQUIPMENT;
-        return Optional.of(Candidate.of(label, Optional.of(dark.getFirst().id()), effort, design -> fed(design, sources)));
+        PowerSources sources = new PowerSources(trouble.facts());
+        Set<Set<ElementId>> feeds = down.stream().map(sources::origins).filter(origins -> origins.size() == 1).collect(Collectors.toSet());
+        List<Equipment> dependent = trouble.topology().all(Equipment.class)
+                .filter(each -> feeds.contains(sources.origins(each)) && (down.contains(each) || isUsed(each, trouble))).toList();
+        if (dependent.isEmpty()) {
+            return List.of();
+        }
+        List<Equipment> doubled = new ArrayList<>();
+        List<Equipment> moved = new ArrayList<>();
+        List<ElementId> staying = new ArrayList<>();
+        for (Equipment equipment : dependent) {
+            if (!(equipment instanceof Switch device) || device.supplies().size() > 1) {
+                doubled.add(equipment);
+                continue;
+            }
+            Set<ElementId> partners = partners(device, trouble.facts().topology());
+            if (!Collections.disjoint(partners, staying)) {
+                moved.add(device);
+            } else if (!partners.isEmpty()) {
+                staying.add(device.id());
+            } else if (!isOnlyForManagement(device, trouble.topology())) {
+                doubled.add(device);
+            }
+        }
+        List<Candidate> candidates = new ArrayList<>();
+        if (doubled.size() < dependent.size() && !(doubled.isEmpty() && moved.isEmpty())) {
+            candidates.add(candidate(doubled, moved, trouble));
+        }
+        candidates.add(candidate(dependent, List.of(), trouble));
+        return candidates;
     }
 
-    private static Design fed(Design design, Map<ElementId, Source> sources) {
-        Design fed = Source.drawn(design, List.copyOf(sources.values()));
-        for (Map.Entry<ElementId, Source> entry : sources.entrySet()) {
-            PowerSupply supply = new PowerSupply(Optional.of(entry.getValue().id()), Optional.empty());
-            fed = fed.topology().find(entry.getKey(), Equipment.class).map(thing -> Edit.put("", fed(thing, supply))).orElseThrow().apply(fed);
-        }
-        return fed;
+    private static Candidate candidate(List<Equipment> doubled, List<Equipment> moved, Trouble trouble) {
+        List<String> names = Stream.concat(doubled.stream(), moved.stream()).map(Element::name).toList();
+        String cords = moved.isEmpty() ? "" : ", with one supply in each switch of a pair";
+        return new Repowering(trouble, doubled, moved).candidate("Connect %s to a second power feed%s".formatted(Ranges.of(names), cords),
+                Candidate.Effort.EQUIPMENT);
     }
 
-    private static Element fed(Equipment thing, PowerSupply supply) {
-        List<PowerSupply> supplies = new ArrayList<>(thing.supplies());
-        if (supplies.size() > 1) {
-            supplies.removeLast();
+    /// Whether the cluster can depend on an object. A host must carry a node, a VM, storage or qnetd.
+    private static boolean isUsed(Equipment equipment, Trouble trouble) {
+        return !(equipment instanceof Host) || trouble.facts().nodes().on(equipment.id()).isPresent()
+                || trouble.topology().elements().stream().anyMatch(each -> PlaceTree.place(each).equals(Optional.of(equipment.id())));
+    }
+
+    /// Returns the switches that give an object a second path beside this switch, for a network with the same purpose.
+    private static Set<ElementId> partners(Switch device, Topology topology) {
+        Set<ElementId> partners = new HashSet<>();
+        for (Equipment user : topology.all(Equipment.class).toList()) {
+            for (List<Port> alike : Groups.of(Ports.of(user), port -> topology.find(port.network(), Network.class).map(Network::purpose))) {
+                List<ElementId> switches = alike.stream().flatMap(port -> port.through().stream()).toList();
+                if (switches.contains(device.id())) {
+                    partners.addAll(switches);
+                }
+            }
         }
-        supplies.add(supply);
-        return thing.withSupplies(supplies);
+        partners.remove(device.id());
+        return partners;
+    }
+
+    /// BMCs and PDUs are needed only for fencing, and no node needs fencing while all keep their power.
+    private static boolean isOnlyForManagement(Switch device, Topology topology) {
+        return !device.networks().isEmpty() && device.networks().stream().flatMap(id -> topology.find(id, Network.class).stream())
+                .allMatch(network -> network.purpose() == Network.Purpose.MANAGEMENT);
     }
 }

@@ -2,18 +2,21 @@ package org.quorate.advice.cure;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.compose.Draft;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Names;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -103,6 +106,14 @@ public final class Trouble {
     <E extends Element> Stream<E> cutting(Class<E> type) {
         return cuts().flatMap(cut -> cut.state().cutBy().stream()).filter(part -> part.aspect() == Part.Aspect.WHOLE).distinct()
                 .flatMap(part -> topology().find(part.element(), type).stream());
+    }
+
+    /// Returns an edit that is worked out again only for another design than this one.
+    Edit edit(String label, Function<Draft, Edit> author) {
+        Edit own = author.apply(new Draft(design, facts()));
+        Design result = own.apply(design);
+        return Edit.of(label, other -> other.equals(design) ? result : author.apply(new Draft(other, Facts.of(other.topology()))).apply(other))
+                .assuming(own.assumed());
     }
 
     String freeName(String wanted) {

@@ -21,7 +21,6 @@ import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
 import org.quorate.model.PlaceTree;
-import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -89,8 +88,11 @@ final class NewPlace {
     }
 
     PowerFeed newFeed(Optional<ElementId> site) {
-        List<String> letters = feeds(site).flatMap(feed -> feed.letter().stream()).toList();
-        String letter = Stream.iterate('A', c -> (char) (c + 1)).map(String::valueOf).filter(c -> !letters.contains(c)).findFirst().orElseThrow();
+        List<PowerFeed> present = draft.all(PowerFeed.class).filter(feed -> feed.site().isEmpty() || feed.site().equals(site)).toList();
+        List<String> letters = present.stream().flatMap(feed -> feed.letter().stream()).toList();
+        // Feeds without a letter count as the first ones.
+        String letter = Stream.iterate('A', c -> (char) (c + 1)).map(String::valueOf).filter(c -> !letters.contains(c))
+                .skip(present.size() - letters.size()).findFirst().orElseThrow();
         String name = fresh.wanted("feed-" + letter.toLowerCase(java.util.Locale.ROOT));
         return new PowerFeed(fresh.id(PowerFeed.class, name), name, site, Optional.of(letter), Optional.empty(), false);
     }

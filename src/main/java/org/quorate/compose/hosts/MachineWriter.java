@@ -21,10 +21,12 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
+import org.quorate.simulate.fencing.OutletFencing;
 
 /// Writes many rows to a design in one pass: first names, then roles, then the other values.
 final class MachineWriter {
@@ -83,8 +85,7 @@ final class MachineWriter {
         }
         accepted.forEach((index, row) -> omitEmptyQuorumHost(rows.get(index), row));
         places.finish();
-        OutletFencing fencing = new OutletFencing(inventory);
-        accepted.values().forEach(fencing::follow);
+        followOutlets();
         Map<Integer, ElementId> networks = network.finish();
         Design design = named(inventory.design());
         for (Map.Entry<Integer, ElementId> link : networks.entrySet()) {
@@ -92,6 +93,17 @@ final class MachineWriter {
         }
         return new MachineEdit(design, refused.stream().sorted(Comparator.comparingInt(Refused::row)).toList(), warnings,
                 conversions.assumed());
+    }
+
+    private void followOutlets() {
+        OutletFencing fencing = new OutletFencing(inventory.facts(), id -> inventory.find(Optional.of(id), Primitive.class).orElseThrow(),
+                inventory::put);
+        for (MachineRow row : accepted.values()) {
+            Optional<Host> before = row.host().flatMap(host -> inventory.original().find(host.id(), Host.class));
+            if (before.isPresent() && row.fencedNode().isPresent()) {
+                fencing.follow(row.fencedNode().get(), before.get(), row.host().orElseThrow());
+            }
+        }
     }
 
     private void writeValues(int index, MachineRow row) {

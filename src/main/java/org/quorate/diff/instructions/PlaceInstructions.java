@@ -13,6 +13,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
@@ -60,6 +61,7 @@ record PlaceInstructions(Delta delta) {
             Optional<Machine> machine = delta.after().find(node.machine(), Machine.class);
             sentences.add("Add the %s %s%s".formatted(node.kind().term(), node.name(), machine.map(this::onMachine).orElse("")));
             delta.cover(node.element());
+            delta.after().named(RemoteNodeEntry.class, node.name()).map(RemoteNodeEntry::id).ifPresent(delta::cover);
             node.machine().ifPresent(delta::cover);
         }
         for (Equipment added : delta.added(Equipment.class)) {

@@ -1,22 +1,21 @@
 package org.quorate.rules.domains;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
-import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
-import org.quorate.model.PowerSupply;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.fencing.PowerCords;
+import org.quorate.simulate.fencing.PowerSources;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -55,26 +54,26 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
     private static Stream<Problem> onOneFeed(Facts facts) {
         Lazy<List<FailureDomain>> sources = new Lazy<>(
                 () -> Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of).toList());
+        Lazy<PowerSources> others = new Lazy<>(() -> new PowerSources(facts));
         return facts.topology().all(Host.class).filter(host -> host.supplies().size() > 1)
                 .flatMap(host -> sources.get().stream().filter(domain -> domain.machines().contains(host.id())).limit(1)
-                .map(domain -> moved(facts, host, domain, Problem.of("All %d power supplies of %s depend on %s."
+                .map(domain -> moved(facts, others.get(), host, domain, Problem.of("All %d power supplies of %s depend on %s."
                         .formatted(host.supplies().size(), host.name(), domain),
                         host.id(), domain.element()).withCase("one-feed")
                         .because("If %s fails, the host loses all power.".formatted(domain)))));
     }
 
-    /// moves the last supply to the first PDU, or else feed, that outlives the domain
-    private static Problem moved(Facts facts, Host host, FailureDomain domain, Problem problem) {
+    /// Moves the last supply, with its fencing, to a source beside the host that outlives the domain.
+    private static Problem moved(Facts facts, PowerSources sources, Host host, FailureDomain domain, Problem problem) {
         Outage outage = facts.failureDomains().outage(domain);
-        Optional<? extends Element> other = facts.topology().all(Pdu.class).filter(pdu -> outage.works(pdu.id())).map(Element.class::cast)
-                .findFirst()
-                .or(() -> facts.topology().all(PowerFeed.class).filter(feed -> outage.works(feed.id())).map(Element.class::cast).findFirst());
         int last = host.supplies().size() - 1;
-        return other.map(source -> problem.fix(Remedy.change("Connect power supply %d of %s to %s"
-                .formatted(last + 1, host.name(), source.name()), host.id(), Host.class, each -> {
-            List<PowerSupply> supplies = new ArrayList<>(each.supplies());
-            supplies.set(last, new PowerSupply(Optional.of(source.id()), Optional.empty()));
-            return each.withSupplies(supplies);
-        }))).orElse(problem);
+        return sources.independent(host, outage::works).map(source -> {
+            String label = "Connect power supply %d of %s to %s".formatted(last + 1, host.name(), source.name());
+            boolean hasOutlet = source instanceof Pdu && host.supplies().stream().anyMatch(supply -> supply.outlet().isPresent());
+            List<Assumed> assumed = hasOutlet ? List.of(new Assumed("outlet", "a free one of " + source.name())) : List.of();
+            return problem.fix(Edit.of(label, design -> design.topology().find(host.id(), Host.class)
+                    .map(present -> new PowerCords(design, Facts.of(design.topology())).plug(present, last, source.id()).build())
+                    .orElse(design)).assuming(assumed));
+        }).orElse(problem);
     }
 }

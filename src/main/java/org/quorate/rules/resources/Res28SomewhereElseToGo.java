@@ -63,6 +63,9 @@ final class Res28SomewhereElseToGo implements Rule {
         if (yieldsToPromotion(facts, resource)) {
             return problem.because("Its constraints already stop the resource when another service takes over the node.").as(Severity.INFO);
         }
+        for (AttributeTypo typo : AttributeTypo.excluding(facts, resource).stream().limit(CHOICES).toList()) {
+            problem = problem.because(typo.text()).choice(typo.correction());
+        }
         for (Edit edit : facts.wantsFixes() ? failoverNodes(facts, resource, node) : List.<Edit>of()) {
             problem = problem.choice(edit);
         }

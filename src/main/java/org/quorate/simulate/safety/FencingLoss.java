@@ -7,15 +7,20 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.Verdict;
+import org.quorate.fencing.Outlets;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
 import org.quorate.text.Names;
 
 /// Detects changes that weaken the fencing of a node.
@@ -40,6 +45,7 @@ final class FencingLoss {
             List<FencingMatrix.Way> working = row.possible().stream().filter(way -> !way.verdict().has(Verdict.Cause.PRETENCE)).toList();
             Map<String, String> lost = namesById(before, working);
             lost.keySet().removeAll(namesById(after, now.possible()).keySet());
+            lost.values().removeIf(device -> isReplacedPdu(device, now, before, after));
             if (!lost.isEmpty()) {
                 nodes.add(row.node().name());
                 devices.addAll(lost.values());
@@ -47,6 +53,18 @@ final class FencingLoss {
         }
         return nodes.isEmpty() ? List.of() : List.of(new Price(Price.Kind.LOST_FENCING, "%s would no longer fence %s."
                 .formatted(Names.listed(List.copyOf(devices), NAMED), Names.listed(List.copyOf(nodes), NAMED))));
+    }
+
+    /// Whether the host has left the PDU of a device, and its present PDUs fence it.
+    private static boolean isReplacedPdu(String device, FencingMatrix.ByDevice now, Facts before, Facts after) {
+        Optional<Pdu> left = before.fencing().device(device).flatMap(before.fencePaths().wiring()::pdu);
+        List<Pdu> present = after.topology().find(now.node().machine(), Host.class).map(host -> Outlets.pdusOf(host, after.topology()))
+                .orElse(List.of());
+        if (left.isEmpty() || present.isEmpty() || present.stream().anyMatch(pdu -> pdu.id().equals(left.get().id()))) {
+            return false;
+        }
+        return now.possible().stream().flatMap(way -> way.devices().stream()).flatMap(name -> after.fencing().device(name).stream())
+                .anyMatch(each -> each.agent() == FenceAgent.OUTLET);
     }
 
     /// Identifies devices by id, which a rename keeps. The watchdog needs no device.

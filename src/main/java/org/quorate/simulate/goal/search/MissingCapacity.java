@@ -27,6 +27,12 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
 
     /// The utilization attributes that the agents of VMs set in MiB.
     public static final Set<String> IN_MEBIBYTES = Set.of("hv_memory", "host_memory");
+    private static final int LARGEST_IN_GIBIBYTES = 1024;
+
+    /// Whether a utilization attribute of a node is memory in MiB. `memory` has no fixed unit, so its size decides.
+    public static boolean isInMebibytes(String attribute, int offered) {
+        return IN_MEBIBYTES.contains(attribute) || (attribute.equals(Capacity.MEMORY) && offered > LARGEST_IN_GIBIBYTES);
+    }
 
     public static Optional<MissingCapacity> on(Facts facts, List<Node> nodes) {
         Capacity capacity = facts.capacity();

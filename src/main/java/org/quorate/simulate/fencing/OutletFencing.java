@@ -1,4 +1,4 @@
-package org.quorate.compose.hosts;
+package org.quorate.simulate.fencing;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,13 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.FenceTargets;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -21,24 +23,27 @@ import org.quorate.model.Primitive;
 
 /// Keeps the host maps and levels of PDU fence devices in step with the outlets of hosts. A host map that contradicted the old
 /// outlets stays as it is, because a finding reports it.
-final class OutletFencing {
+public final class OutletFencing {
 
-    private final Inventory inventory;
+    private final Facts facts;
+    private final Function<ElementId, Primitive> stored;
+    private final Consumer<Element> writer;
     /// The device with a host map of each PDU.
     private final Map<ElementId, FenceDevice> devices = new LinkedHashMap<>();
 
-    OutletFencing(Inventory inventory) {
-        this.inventory = inventory;
-        Facts facts = inventory.facts();
+    /// @param stored returns a device as the design stores it, with all changes so far
+    public OutletFencing(Facts facts, Function<ElementId, Primitive> stored, Consumer<Element> writer) {
+        this.facts = facts;
+        this.stored = stored;
+        this.writer = writer;
         facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.OUTLET)
                 .filter(device -> !device.ports().isEmpty() || !device.listed())
                 .forEach(device -> facts.fencePaths().wiring().pdu(device).ifPresent(pdu -> devices.putIfAbsent(pdu.id(), device)));
     }
 
-    void follow(MachineRow row) {
-        Optional<Host> before = row.host().flatMap(host -> inventory.original().find(host.id(), Host.class));
-        if (!devices.isEmpty() && before.isPresent() && row.fencedNode().isPresent()) {
-            follow(row.fencedNode().get(), outlets(before.get()), outlets(row.host().orElseThrow()));
+    public void follow(String node, Host before, Host after) {
+        if (!devices.isEmpty()) {
+            follow(node, outlets(before), outlets(after));
         }
     }
 
@@ -46,7 +51,7 @@ final class OutletFencing {
         if (before.equals(after) || before.isEmpty()) {
             return;
         }
-        List<FencingLevel> levels = inventory.facts().fencing().levels(node).stream()
+        List<FencingLevel> levels = facts.fencing().levels(node).stream()
                 .filter(level -> devices.values().stream().anyMatch(device -> level.devices().contains(device.name()))).toList();
         if (levels.isEmpty() && devices.values().stream().allMatch(device -> device.ports(node).isEmpty())) {
             return;
@@ -56,7 +61,8 @@ final class OutletFencing {
         devices.forEach((pdu, device) -> {
             Set<String> old = before.getOrDefault(pdu, Set.of());
             Set<String> now = after.getOrDefault(pdu, Set.of());
-            if (!old.equals(now) && old.equals(Set.copyOf(device.ports(node)))) {
+            Set<String> mapped = Set.copyOf(device.ports(node));
+            if (!old.equals(now) && (old.equals(mapped) || (old.isEmpty() && now.equals(mapped)))) {
                 writeHostMap(device, node, now);
                 (now.isEmpty() ? left : joined).add(device.name());
             }
@@ -69,20 +75,20 @@ final class OutletFencing {
                     joined.stream().filter(name -> levels.size() == 1)).distinct().toList();
             // A level cannot be empty. It keeps its last device, and a finding reports that the device lacks the node.
             if (!names.isEmpty()) {
-                inventory.put(level.withDevices(names));
+                writer.accept(level.withDevices(names));
             }
         });
     }
 
     private void writeHostMap(FenceDevice device, String node, Set<String> outlets) {
-        Primitive own = inventory.find(Optional.of(device.primitive().id()), Primitive.class).orElseThrow();
+        Primitive own = stored.apply(device.primitive().id());
         FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(own);
         Map<String, List<String>> ports = new LinkedHashMap<>();
         targets.named().stream().filter(other -> !other.equalsIgnoreCase(node)).forEach(other -> ports.put(other, List.of()));
         if (!outlets.isEmpty()) {
             ports.put(node, List.copyOf(outlets));
         }
-        inventory.put(targets.set(ports));
+        writer.accept(targets.set(ports));
     }
 
     /// The known outlets of a host on each of its PDUs.
