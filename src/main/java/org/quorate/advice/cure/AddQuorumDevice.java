@@ -2,22 +2,17 @@ package org.quorate.advice.cure;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Votes;
-import org.quorate.model.Design;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.NaturalId;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.model.edit.Assumed;
-import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.fencing.QuorumDevices;
 import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.simulate.goal.cause.CauseChain;
@@ -28,8 +23,6 @@ import org.quorate.simulate.goal.cause.CauseChain;
 final class AddQuorumDevice implements Cure {
 
     static final String INDEPENDENT = "Install qnetd in a place without cluster nodes, which each node reaches directly.";
-
-    private static final String HOST = "qnetd";
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -59,19 +52,17 @@ final class AddQuorumDevice implements Cure {
 
     /// @param target empty if the design has no racks or sites
     private static Candidate adding(Trouble trouble, Optional<Destination> target) {
-        String algorithm = trouble.facts().votes().nodes().size() % 2 == 0 ? "ffsplit" : "lms";
-        String label = "Add a quorum device (%s) in %s".formatted(algorithm, target.map(Destination::phrase).orElse("a separate location"));
-        Optional<ElementId> place = target.map(Destination::place);
-        Edit edit = Edit.put(label, target.map(Destination::added).orElse(List.of()))
-                .then(Edit.of(label, design -> added(design, algorithm, place)));
-        Optional<ElementId> shown = place.flatMap(trouble.topology()::find).map(Element::id);
-        return new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), shown, Effort.MACHINE).needing(INDEPENDENT);
+        Optional<ElementId> shown = target.map(Destination::place).flatMap(trouble.topology()::find).map(Element::id);
+        return new Candidate(edit(trouble, target), shown, Effort.MACHINE).needing(INDEPENDENT);
     }
 
-    private static Design added(Design design, String algorithm, Optional<ElementId> place) {
-        QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
-                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
-        return QuorumDevices.added(design, device);
+    static Edit edit(Trouble trouble, Optional<Destination> target) {
+        EditSequence edits = new EditSequence(trouble);
+        target.ifPresent(each -> edits.apply(Edit.put("", each.added())));
+        edits.drop(PaletteItem.QUORUM_DEVICE, target.map(Destination::place));
+        String algorithm = edits.topology().quorumDevice().flatMap(QuorumDevice::algorithm).orElseThrow();
+        String place = target.map(Destination::phrase).orElse("a separate location");
+        return edits.edit("Add a quorum device (%s) in %s".formatted(algorithm, place));
     }
 
     /// Returns working places without cluster nodes: one that the design has, and a new one unless that is a site. A cluster in several
@@ -84,9 +75,9 @@ final class AddQuorumDevice implements Cure {
         List<ElementId> sites = new Installation(trouble).clusterSites();
         boolean needsSite = sites.size() > 1 || !sites.stream().allMatch(trouble.outage()::works);
         if (needsSite && drawn.filter(Site.class::isInstance).isEmpty()) {
-            places.add(Destination.newSite("qnetd-site", false, trouble));
+            places.add(Destination.newSite(false, trouble));
         } else if (drawn.isEmpty() && trouble.topology().all(Rack.class).findAny().isPresent()) {
-            places.add(Destination.newRack("qnetd-rack", sites.stream().findFirst(), trouble));
+            places.add(Destination.newRack(sites.stream().findFirst(), trouble));
         }
         return places;
     }

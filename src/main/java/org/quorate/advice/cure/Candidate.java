@@ -53,6 +53,14 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
         return new Candidate(edit, element, effort, Stream.concat(manualWork.stream(), Stream.of(sentence)).toList(), isTotal);
     }
 
+    Candidate needing(List<String> sentences) {
+        Candidate candidate = this;
+        for (String sentence : sentences) {
+            candidate = candidate.needing(sentence);
+        }
+        return candidate;
+    }
+
     Candidate asTotal() {
         return new Candidate(edit, element, effort, manualWork, true);
     }

@@ -17,19 +17,23 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
 
     public static Cures of(CauseChain.Kind kind) {
         return switch (kind) {
-            case DEPENDENCY -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new ReplicateDisks(), new MoveData(), new MirrorStorage(),
-                    new MoveDependency(), new SecondPath(), new AddSwitch()), List.of(FINDING));
-            case WITNESS -> only(new MoveWitness());
-            case PATH -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(), new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
-                    List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(), new AllowElsewhere(), new FenceByWatchdog()));
+            case DEPENDENCY -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(),
+                    new ReplicateDisks(), new MoveData(), new MirrorStorage(), new MoveDependency(), new SecondPath(), new AddSwitch(),
+                    new FenceBySbdDisk(), new TwoRooms()), List.of(FINDING));
+            case WITNESS -> new Cures(List.of(new MoveWitness(), new TwoRooms()), List.of());
+            case PATH -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondSupply(),
+                    new SecondFeed(), new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(),
+                    new MonitorPath(), new MoveDependency()), List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(),
+                    new AllowElsewhere(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
-            case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(), new AddSiteLink(),
-                    new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(), new KeepDeviceVotes(),
-                    MoveHost.WITHIN_SITE), List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
-            case FENCING -> new Cures(List.of(new MovePowerCord(), FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(), new FenceTogether(),
-                    new SecondSupply(), new SecondFeed(), new FenceByWatchdog(), new AddQuorumDevice(), new UseRedundantAddress(),
-                    new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(), new MoveDependency()), List.of());
+            case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(),
+                    new AddSiteLink(), new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(),
+                    new KeepDeviceVotes(), MoveHost.WITHIN_SITE, new TwoRooms()), List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
+            case FENCING -> new Cures(List.of(new MovePowerCord(), FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(),
+                    new FenceTogether(), new SecondSupply(), new SecondFeed(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms(),
+                    new AddQuorumDevice(), new UseRedundantAddress(), new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(),
+                    new AddSiteLink(), new MoveDependency()), List.of());
             case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(), new SecondFeed(), MoveHost.WITHIN_SITE,
                     new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
                     List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));

@@ -1,12 +1,13 @@
 package org.quorate.advice.cure;
 
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
-import org.quorate.model.NaturalId;
 import org.quorate.model.PhysicalElement;
-import org.quorate.model.Rack;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.text.Count;
@@ -21,44 +22,41 @@ record Destination(ElementId place, Optional<ElementId> site, List<PhysicalEleme
     private static final int NAMED = 3;
 
     static Destination existing(ElementId place, Trouble trouble) {
-        Optional<ElementId> site = new Installation(trouble).site(Optional.of(place));
-        Destination unlinked = new Destination(place, site, List.of(), trouble.name(place));
-        return site.map(id -> unlinked.linked(id, trouble.name(id), trouble)).orElse(unlinked);
+        return linked(place, trouble.name(place), new EditSequence(trouble), trouble);
     }
 
-    static Destination newRack(String wanted, Optional<ElementId> site, Trouble trouble) {
-        String name = trouble.freeName(wanted);
-        Rack rack = new Rack(NaturalId.free(trouble.topology().elements(), Rack.class, name), name, site);
-        return new Destination(rack.id(), site, List.of(rack), "a separate rack");
+    static Destination newRack(Optional<ElementId> site, Trouble trouble) {
+        EditSequence edits = new EditSequence(trouble);
+        return new Destination(edits.drop(PaletteItem.RACK, site), site, edits.added(), "a separate rack");
     }
 
-    static Destination newSite(String wanted, boolean withRack, Trouble trouble) {
-        String name = trouble.freeName(wanted);
-        Site site = new Site(NaturalId.free(trouble.topology().elements(), Site.class, name), name);
-        List<PhysicalElement> added = new ArrayList<>(List.of(site));
-        if (withRack) {
-            added.addAll(newRack(name + "-rack", Optional.of(site.id()), trouble).added());
-        }
-        return new Destination(added.getLast().id(), Optional.of(site.id()), added, "a separate site").linked(site.id(), name, trouble);
+    static Destination newSite(boolean withRack, Trouble trouble) {
+        EditSequence edits = new EditSequence(trouble);
+        ElementId site = edits.drop(PaletteItem.SITE, Optional.empty());
+        return linked(withRack ? edits.drop(PaletteItem.RACK, Optional.of(site)) : site, "a separate site", edits, trouble);
+    }
+
+    /// Returns a site besides some others, preferably that of the quorum device. It is new if the design has none.
+    static Destination thirdSite(Collection<ElementId> others, Trouble trouble) {
+        Optional<ElementId> ofQnetd = trouble.topology().quorumDevice().flatMap(trouble.facts().endpoints()::place)
+                .flatMap(PlaceTree.of(trouble.topology())::site);
+        return Stream.concat(ofQnetd.stream(), trouble.topology().all(Site.class).map(Site::id)).filter(site -> !others.contains(site))
+                .findFirst().map(site -> existing(site, trouble)).orElseGet(() -> newSite(false, trouble));
     }
 
     /// Adds the missing links from each site with cluster nodes. If no link joins those sites, the design does not show site links, and
     /// new ones would route the whole cluster through this site.
-    private Destination linked(ElementId own, String ownName, Trouble trouble) {
+    private static Destination linked(ElementId place, String phrase, EditSequence edits, Trouble trouble) {
+        Optional<ElementId> own = PlaceTree.of(edits.topology()).site(place);
         List<ElementId> sites = new Installation(trouble).clusterSites();
         boolean showsLinks = trouble.topology().all(SiteLink.class).anyMatch(link -> sites.containsAll(List.of(link.from(), link.to())));
-        List<ElementId> unlinked = sites.stream().filter(other -> !areJoined(own, other, trouble)).toList();
-        if (!showsLinks || sites.contains(own) || unlinked.isEmpty()) {
-            return this;
-        }
-        List<PhysicalElement> all = new ArrayList<>(added);
-        for (ElementId other : unlinked) {
-            String name = trouble.freeName(trouble.name(other) + "-" + ownName);
-            all.add(new SiteLink(NaturalId.free(trouble.topology().elements(), SiteLink.class, name), name, other, own, Optional.empty()));
-        }
-        String others = Names.listed(unlinked.stream().map(trouble::name).toList(), NAMED);
-        return new Destination(place, site, all,
-                "%s with %s to %s".formatted(phrase, Count.form(unlinked.size(), "a new link", "new links"), others));
+        List<ElementId> unlinked = !showsLinks || own.isEmpty() || sites.contains(own.get()) ? List.of()
+                : sites.stream().filter(other -> !areJoined(own.get(), other, trouble)).toList();
+        unlinked.forEach(other -> edits.link(other, own.orElseThrow()));
+        String links = unlinked.isEmpty() ? ""
+                : " with %s to %s".formatted(Count.form(unlinked.size(), "a new link", "new links"),
+                        Names.listed(unlinked.stream().map(trouble::name).toList(), NAMED));
+        return new Destination(place, own, edits.added(), phrase + links);
     }
 
     private static boolean areJoined(ElementId one, ElementId other, Trouble trouble) {

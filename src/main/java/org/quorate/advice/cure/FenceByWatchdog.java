@@ -5,6 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.model.ElementId;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Names;
@@ -20,9 +23,26 @@ final class FenceByWatchdog implements Cure {
         List<Node> nodes = FencingBuilder.needingWatchdog(trouble.facts(), trouble.unfenced());
         // A watchdog is unsafe for a remote node, so the cluster nodes are also tried alone.
         return Stream.of(nodes.stream().filter(Node::isClusterNode).toList(), nodes).distinct().filter(some -> !some.isEmpty())
-                .map(some -> Candidate.of(label(some, trouble), some.getFirst().machine().or(() -> Optional.of(some.getFirst().element())),
-                        Effort.EQUIPMENT, design -> new FencingBuilder(design).addWatchdog(some).build())
-                        .needing("Install sbd, and test the hardware watchdog of each host.").asTotal()).toList();
+                .map(some -> candidate(some, trouble)).toList();
+    }
+
+    /// Whether diskless SBD can be added for some nodes, and is as safe for them as a disk. That needs cluster nodes on their own hosts.
+    static boolean suffices(Facts facts, List<Node> nodes) {
+        return !FencingBuilder.needingWatchdog(facts, nodes).isEmpty() && nodes.stream().filter(node -> node.kind() != Node.Kind.GUEST)
+                .allMatch(node -> node.isClusterNode() && facts.topology().find(node.machine(), VirtualMachine.class).isEmpty());
+    }
+
+    static Edit edit(String label, List<Node> nodes) {
+        return Edit.of(label, design -> new FencingBuilder(design).addWatchdog(nodes).build());
+    }
+
+    private static Candidate candidate(List<Node> nodes, Trouble trouble) {
+        Facts facts = trouble.facts();
+        List<Node> starting = facts.fencing().isByWatchdog() ? nodes
+                : Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).distinct().toList();
+        Optional<ElementId> shown = nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element()));
+        return new Candidate(edit(label(nodes, trouble), nodes), shown, Effort.EQUIPMENT).needing(SbdPrerequisites.of(facts, starting))
+                .asTotal();
     }
 
     /// Includes the nodes of earlier candidates.

@@ -1,23 +1,22 @@
 package org.quorate.advice.cure;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
-import org.quorate.model.Element;
+import org.quorate.compose.Draft;
+import org.quorate.compose.cabling.Replugging;
+import org.quorate.compose.drop.PaletteItem;
+import org.quorate.compose.drop.Relocation;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
-import org.quorate.model.PowerFeed;
-import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.advice.cure.Candidate.Effort;
 
@@ -55,9 +54,9 @@ enum MoveHost implements Cure {
         Optional<ElementId> site = PlaceTree.of(trouble.topology()).site(host);
         Stream<Destination> drawn = emptiest(rack.isPresent() ? Rack.class : Site.class, trouble);
         if (!trouble.works(site)) {
-            return Stream.concat(drawn, Stream.of(Destination.newSite("new-site", rack.isPresent(), trouble)));
+            return Stream.concat(drawn, Stream.of(Destination.newSite(rack.isPresent(), trouble)));
         }
-        return rack.isPresent() ? Stream.concat(drawn, Stream.of(Destination.newRack("new-rack", site, trouble))) : drawn;
+        return rack.isPresent() ? Stream.concat(drawn, Stream.of(Destination.newRack(site, trouble))) : drawn;
     }
 
     private static Stream<Destination> emptiest(Class<? extends PhysicalElement> kind, Trouble trouble) {
@@ -67,38 +66,19 @@ enum MoveHost implements Cure {
     }
 
     private static Candidate moving(Node node, Host host, Destination target, Trouble trouble) {
-        List<Element> changed = new ArrayList<>(target.added());
-        Installation installation = new Installation(trouble);
-        moved(host, target, trouble).forEach(each -> changed.add(each instanceof Host moved ? installation.cabledInPlace(moved) : each));
-        Edit edit = Edit.put("Move %s to %s".formatted(node.name(), target.phrase()), changed);
-        return new Candidate(edit, Optional.of(host.id()), Effort.MACHINE)
-                .needing("Put %s into standby, and shut it down for the move.".formatted(node.name()));
-    }
-
-    /// The host keeps its feeds if they serve the new place.
-    private static List<Element> moved(Host host, Destination target, Trouble trouble) {
-        Topology topology = trouble.topology();
-        List<PowerSupply> supplies = new ArrayList<>();
-        for (PowerSupply supply : host.supplies()) {
-            Optional<Pdu> old = topology.find(supply.source(), Pdu.class);
-            Optional<ElementId> source = old.isEmpty() ? supply.source() : counterpart(topology, old.get(), target);
-            if (supply.source().isPresent() && source.filter(each -> serves(topology, each, target)).isEmpty()) {
-                return new Installation(trouble).powered(host, Optional.of(target.place()), target.site()).elements();
-            }
-            supplies.add(new PowerSupply(source, Optional.empty()));
+        EditSequence edits = new EditSequence(trouble);
+        edits.apply(Edit.put("", target.added()));
+        Optional<ElementId> place = Optional.of(target.place());
+        if (edits.topology().all(Pdu.class).noneMatch(pdu -> pdu.rack().equals(place))) {
+            host.supplies().stream().flatMap(supply -> trouble.topology().find(supply.source(), Pdu.class).stream()).distinct()
+                    .forEach(_ -> edits.drop(PaletteItem.PDU, place));
         }
-        return List.of(host.withPlace(Optional.of(target.place())).withSupplies(supplies));
-    }
-
-    /// the PDU of the rack on the same feed, else the feed itself
-    private static Optional<ElementId> counterpart(Topology topology, Pdu old, Destination target) {
-        return topology.all(Pdu.class).filter(pdu -> pdu.rack().equals(Optional.of(target.place())) && pdu.feed().equals(old.feed()))
-                .map(Pdu::id).findFirst().or(old::feed);
-    }
-
-    /// a feed serves its own site only; what feeds another one is not known
-    private static boolean serves(Topology topology, ElementId source, Destination target) {
-        return topology.find(source, PowerFeed.class).flatMap(PowerFeed::site)
-                .map(own -> target.site().equals(Optional.of(own))).orElse(true);
+        Draft before = edits.draft();
+        edits.accept(Relocation.of(before.design(), before.facts(), List.of(host.id()), place).choices().getFirst());
+        Replugging.after(before.topology(), edits.topology()).ifPresent(edits::accept);
+        Host moved = edits.topology().find(host.id(), Host.class).orElseThrow();
+        edits.apply(Edit.put("", new Installation(trouble).cabledInPlace(moved)));
+        return new Candidate(edits.edit("Move %s to %s".formatted(node.name(), target.phrase())), Optional.of(host.id()), Effort.MACHINE)
+                .needing("Put %s into standby, and shut it down for the move.".formatted(node.name()));
     }
 }

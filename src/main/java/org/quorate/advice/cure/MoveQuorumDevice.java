@@ -68,7 +68,7 @@ final class MoveQuorumDevice implements Cure {
     }
 
     /// The address stays with its machine, so either that machine moves or the device gets another address.
-    private static Edit moving(QuorumDevice device, Destination target, Trouble trouble) {
+    static Edit moving(QuorumDevice device, Destination target, Trouble trouble) {
         Optional<ElementId> place = Optional.of(target.place());
         return switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
             case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->

@@ -3,36 +3,53 @@ package org.quorate.advice.cure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.SharedVolume;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
-import org.quorate.model.Site;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
 /// Moves the witness of mirrored volumes from a site with a copy to a third site.
 final class MoveWitness implements Cure {
 
+    static final String WORK = "Install the witness of the mirror in a site that has no copy, and register it with both arrays.";
+
     @Override
     public List<Candidate> against(Trouble trouble) {
-        Installation installation = new Installation(trouble);
-        Set<ElementId> withCopies = trouble.topology().all(SharedStorage.class).flatMap(each -> installation.site(each.place()).stream())
-                .collect(Collectors.toSet());
-        Destination third = trouble.topology().all(Site.class).filter(site -> !withCopies.contains(site.id())).findFirst()
-                .map(site -> Destination.existing(site.id(), trouble)).orElseGet(() -> Destination.newSite("witness-site", false, trouble));
-        List<SharedStorage> changed = new ArrayList<>();
-        for (SharedStorage storage : trouble.topology().all(SharedStorage.class).toList()) {
-            List<Lun> luns = new ArrayList<>(storage.luns());
-            luns.replaceAll(lun -> lun.witness().filter(withCopies::contains).isPresent() ? lun.withWitness(third.site()) : lun);
-            if (!luns.equals(storage.luns())) {
-                changed.add(storage.withLuns(luns));
-            }
+        List<ElementId> withCopies = SharedVolume.in(trouble.topology()).stream().filter(volume -> volume.copies().size() > 1)
+                .flatMap(volume -> sites(volume.copies(), trouble).stream()).toList();
+        Optional<ElementId> shown = trouble.topology().all(SharedStorage.class)
+                .filter(storage -> storage.luns().stream().anyMatch(lun -> lun.witness().isPresent())).map(SharedStorage::id).findFirst();
+        return edit(trouble, Destination.thirdSite(withCopies, trouble)).stream()
+                .map(edit -> new Candidate(edit, shown, Candidate.Effort.MACHINE).needing(WORK)).toList();
+    }
+
+    /// Also gives a witness to a mirror between two sites that specifies none. Empty: no volume needs the third site.
+    static Optional<Edit> edit(Trouble trouble, Destination third) {
+        List<ElementId> changed = trouble.topology().all(SharedStorage.class)
+                .filter(storage -> !withWitness(storage, third, trouble).equals(storage)).map(SharedStorage::id).toList();
+        Edit edit = Edit.put("Move the witness of the mirror to " + third.phrase(), third.added());
+        for (ElementId id : changed) {
+            edit = edit.then(
+                    Edit.of("", design -> Changes.element(design, id, SharedStorage.class, each -> withWitness(each, third, trouble))));
         }
-        if (changed.isEmpty()) {
-            return List.of();
+        return changed.isEmpty() ? Optional.empty() : Optional.of(edit);
+    }
+
+    private static SharedStorage withWitness(SharedStorage storage, Destination third, Trouble trouble) {
+        List<Lun> luns = new ArrayList<>();
+        for (Lun lun : storage.luns()) {
+            List<ElementId> sites = sites(Stream.concat(Stream.of(storage.id()), lun.mirrors().stream()).toList(), trouble);
+            boolean isNeeded = lun.witness().map(sites::contains).orElse(sites.size() > 1) && !sites.contains(third.place());
+            luns.add(isNeeded ? lun.withWitness(third.site()) : lun);
         }
-        Edit edit = Edit.put("Move the witness of the mirror to " + third.phrase(), third.added()).then(Edit.put("", changed));
-        return List.of(new Candidate(edit, Optional.of(changed.getFirst().id()), Candidate.Effort.MACHINE));
+        return storage.withLuns(luns);
+    }
+
+    private static List<ElementId> sites(List<ElementId> storages, Trouble trouble) {
+        return storages.stream().flatMap(id -> PlaceTree.of(trouble.topology()).site(id).stream()).distinct().toList();
     }
 }

@@ -60,7 +60,8 @@ public final class ChangeGuard {
     public static ChangeGuard ofAdvice(CheckedDesign start, CheckedDesign before, CheckedDesign after) {
         WorseResultPrices worse = new WorseResultPrices(before, after);
         return common(before, after,
-                Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY))
+                Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY,
+                        Kind.SINGLE_SBD_DISK))
                 .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(() -> worse.ofSingleFailures(start))
                 .comparing(worse::ofSlowerRecovery);
     }

@@ -45,6 +45,10 @@ final class FencingLoss {
             List<FencingMatrix.Way> working = row.possible().stream().filter(way -> !way.verdict().has(Verdict.Cause.PRETENCE)).toList();
             Map<String, String> lost = namesById(before, working);
             lost.keySet().removeAll(namesById(after, now.possible()).keySet());
+            if (after.fencing().isByDisk(now.node())) {
+                // SBD disks replace diskless SBD, and use the same watchdog.
+                lost.remove(Fencing.WATCHDOG);
+            }
             lost.values().removeIf(device -> isReplacedPdu(device, now, before, after));
             if (!lost.isEmpty()) {
                 nodes.add(row.node().name());

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.OwnerConflicts;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Scenario;
@@ -95,16 +97,32 @@ final class WorseResultPrices {
         }
         Map<String, HarmChange> singles = results.singles(_ -> true);
         ResultComparison sinceStart = new ResultComparison(start.facts(), after.facts());
+        List<Price> prices = new ArrayList<>();
         for (Map.Entry<String, HarmChange> single : singles.entrySet()) {
             String failure = single.getKey();
             if (endsWorse(single.getValue()) && !replacesLocalStorage(failure, singles)
                     && sinceStart.singles(failure::equals).values().stream().anyMatch(WorseResultPrices::endsWorse)) {
+                if (holdsOnlyDiskOfRemoteNodes(failure)) {
+                    prices.add(new Price(Kind.SINGLE_SBD_DISK, "If %s fails, sbd resets the remote nodes: %s. Three SBD disks avoid that."
+                            .formatted(failure, single.getValue().now().text())));
+                    continue;
+                }
                 String text = "Another failure gets worse: if %s, %s.".formatted(results.after().phrase(failure, ""),
                         single.getValue().now().text());
                 return List.of(new Price(Kind.WORSE_FAILURE, text, Optional.empty(), Optional.of(results.after().event(failure))));
             }
         }
-        return List.of();
+        return prices;
+    }
+
+    /// One SBD disk on an existing array is a usual design. Its failure stops services, but cannot damage data.
+    private boolean holdsOnlyDiskOfRemoteNodes(String failure) {
+        Facts facts = after.facts();
+        List<String> disks = facts.sbd().disks().value().orElse(List.of());
+        boolean holdsDisk = disks.size() == 1 && facts.topology().named(SharedStorage.class, failure).stream()
+                .flatMap(array -> array.luns().stream()).anyMatch(lun -> lun.holds(disks.getFirst()));
+        return holdsDisk && before.facts().topology().named(SharedStorage.class, failure).isPresent()
+                && facts.nodes().of(Node.Kind.REMOTE).anyMatch(facts.fencing()::isByDisk);
     }
 
     /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance.
