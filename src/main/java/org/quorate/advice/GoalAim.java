@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
@@ -82,12 +84,20 @@ final class GoalAim implements Aim {
             sentences.add("The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
         }
         sentences.addAll(new Premises(after.facts()).of(after.goals(), met));
+        remoteSbd(after.facts()).filter(_ -> !met.isEmpty()).ifPresent(sentences::add);
         unknown.stream().flatMap(cell -> cell.gap().stream()).limit(1)
                 .forEach(gap -> sentences.add("The verdict is then unknown. " + gap.text()));
         List<Assumption> conditions =
                 met.stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen).distinct().toList();
         return new Promise(String.join(" ", sentences), met, conditions, unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
                 met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
+    }
+
+    private static Optional<String> remoteSbd(Facts facts) {
+        List<String> nodes = facts.nodes().of(Node.Kind.REMOTE)
+                .filter(node -> facts.fencing().isByDisk(node) || facts.fencing().isByWatchdog(node)).map(Node::name).toList();
+        return nodes.isEmpty() ? Optional.empty()
+                : Optional.of("Assuming that a watchdog and sbd run on %s: Pacemaker cannot verify sbd there.".formatted(Ranges.of(nodes)));
     }
 
     private static boolean isMissed(GoalCell cell) {

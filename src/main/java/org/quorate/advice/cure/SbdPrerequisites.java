@@ -29,7 +29,7 @@ final class SbdPrerequisites {
         add(work, virtual, "Install sbd on %s, and give each VM a virtual watchdog.");
         add(work, onVmware, "Check that SBD suits %s. VMware has a virtual watchdog only since vSphere 7, and it can be late while a VM "
                 + "is paused or migrates.");
-        add(work, remote, "Enable sbd_remote on %s manually. Pacemaker cannot verify it, and without it resources can run twice.");
+        add(work, remote, "Enable sbd_remote on %s manually. Without it, resources can run twice.");
         if (facts.software().isOfFamily("rhel").orElse(true) && !(virtual.isEmpty() && remote.isEmpty())) {
             work.add("On RHEL, confirm that Red Hat supports SBD on these nodes (article 2800691). It restricts software watchdogs.");
         }
