@@ -27,7 +27,7 @@ class AdvicePriceTest {
         assertThat(found.text()).contains("Buy: 1 site and 2 site links.").doesNotContain("only if");
         assertThat(found.changes()).containsExactly(Advise.finding(design, "DOM-01").advice().getFirst().changes().getFirst());
         assertThat(changed.topology().find(changed.topology().quorumDevice().orElseThrow().place(), Site.class)).map(Site::name)
-                .contains("qnetd-site");
+                .contains("site1");
         assertThat(matrix(changed).verdict()).contains(GoalVerdict.MET);
     }
 

@@ -90,9 +90,7 @@ class CaseAdviceTest {
         Design ship = read("window-ship/ship");
         Advice advice = Advise.first(ship);
 
-        assertThat(advice.changes()).satisfiesExactly(
-                first -> assertThat(first).isEqualTo("Add a quorum device (ffsplit) in a separate site"),
-                second -> assertThat(second).startsWith("Enable watchdog fencing for all cluster nodes ("));
+        assertThat(advice.changes()).containsExactly("Use a separate site as the third place: add a quorum device and enable diskless SBD");
         assertThat(advice.text()).contains("Buy: 1 site, 1 qnetd host and 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
@@ -115,7 +113,7 @@ class CaseAdviceTest {
 
     @Test
     void aRemoteWatchdogIsMarkedInEachLineThatNamesIt() throws IOException {
-        Design design = read("verdicts/pair-rack");
+        Design design = GoalCases.parsed(GoalCases.inCloud(Path.of("src/test/resources/cases/verdicts/pair-rack.yaml")));
 
         Plan plan = Advise.finding(design, "DOM-02");
 

@@ -120,10 +120,10 @@ class ScenarioAdviceTest {
 
     static Stream<Arguments> remedies() {
         return Stream.of(
-                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add the rack qnetd-rack. Add a quorum device (ffsplit) in qnetd-rack"),
+                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add the rack rack-1. Add a quorum device (ffsplit) in rack-1"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C"),
-                row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
-                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Enable watchdog fencing for r1 (fence_watchdog)"),
+                row("an SBD disk behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
+                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "and r1 through the SBD disk"),
                 row("a watchdog where there is none", web(3), "fence-node1 host1",
                         "Enable watchdog fencing for all cluster nodes (diskless SBD)"),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
@@ -135,7 +135,7 @@ class ScenarioAdviceTest {
                         new PowerSupply(Optional.of(Designs.id("A")),
                         Optional.empty())))), "A", "Connect a second power supply of sw to B"),
                 row("another rack", watched(racks("A", "B", "B").rack("C")), "B", "Move host2 to C"),
-                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Add the rack new-rack. Move host2 to new-rack"),
+                row("a rack that is not drawn", watched(racks("A", "B", "B")), "B", "Add the rack rack-1. Move host2 to rack-1"),
                 row("a third site that is drawn", watched(spread("X", "Y", "Y").site("Z")), "Y", "Add a quorum device (lms) in Z"),
                 row("who is shot at later survives", web(2), "split:node1/node2", "Set pcmk_delay_base=10s on fence-node1"),
                 row("a link over another network", twoNets("sw-m"), "sw", "Add Corosync link 1 on network m"),

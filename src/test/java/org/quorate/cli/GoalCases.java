@@ -32,6 +32,14 @@ public final class GoalCases {
         }
     }
 
+    /// Returns the text of a design with an agent of a cloud, where advice adds no SBD disk.
+    public static String inCloud(Path file) throws IOException {
+        return Files.readString(file).replaceFirst("\n  resources:\n", """
+                $0    - {primitive: cloud-info, agent: "ocf:heartbeat:openstack-info"}
+                    - {clone: cloud-info-clone, of: cloud-info}
+                """);
+    }
+
     public static Design parsed(String text) {
         try {
             return DesignText.parse("design.yaml", text).design();

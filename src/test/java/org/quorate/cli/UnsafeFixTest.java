@@ -63,8 +63,10 @@ class UnsafeFixTest {
     }
 
     @Test
-    void aGoalFixStatesItsPriceFirst() {
-        assertThat(Answer.typing("\n", "fix", "src/test/resources/safety/remote-racks.yaml", "GOAL-01", "--ask", "--dry-run").err())
+    void aGoalFixStatesItsPriceFirst(@TempDir Path folder) throws IOException {
+        String text = GoalCases.inCloud(Path.of("src/test/resources/safety/remote-racks.yaml"));
+
+        assertThat(Answer.typing("\n", "fix", Files.writeString(folder.resolve("racks.yaml"), text).toString(), "GOAL-01", "--ask", "--dry-run").err())
                 .containsSubsequence("Enable watchdog fencing", "(unsafe)", "Unsafe: work1 and work2", "Result", "Your choice");
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
-import org.quorate.designfile.DesignFile;
+import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -58,7 +58,7 @@ class OneAnswerTest {
 
     @Test
     void aFailureWithoutAGoalGetsThePlanForTheGoalsIfOnlyThatCuresIt() throws Exception {
-        Design design = DesignFile.read(Path.of("src/test/resources/cases/window-ship/two-buildings-one-array.yaml")).design();
+        Design design = GoalCases.parsed(GoalCases.inCloud(Path.of("src/test/resources/cases/window-ship/two-buildings-one-array.yaml")));
         Advisor advisor = Advise.advisor(design);
         List<Finding> findings = Advise.CHECKER.check(design).findings();
         ElementId rack = design.topology().named(Rack.class, "rack-1").orElseThrow().id();
@@ -66,7 +66,7 @@ class OneAnswerTest {
                 findings.stream().filter(each -> each.rule().equals("DOM-01") && each.subjects().contains(rack)).findFirst().orElseThrow();
 
         assertThat(advisor.forFinding(quorum, List.of(quorum))).isSameAs(advisor.forGoals());
-        assertThat(advisor.forGoals().remarks()).anyMatch(line -> line.contains("with a witness in qnetd-site"));
+        assertThat(advisor.forGoals().remarks()).anyMatch(line -> line.contains("with a witness in site1"));
     }
 
     @Test

@@ -29,7 +29,11 @@ final class FenceByWatchdog implements Cure {
     /// Whether diskless SBD can be added for some nodes, and is as safe for them as a disk. That needs cluster nodes on their own hosts.
     static boolean suffices(Facts facts, List<Node> nodes) {
         return !FencingBuilder.needingWatchdog(facts, nodes).isEmpty() && nodes.stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .allMatch(node -> node.isClusterNode() && facts.topology().find(node.machine(), VirtualMachine.class).isEmpty());
+                .allMatch(node -> node.isClusterNode() && !isVirtual(facts, node));
+    }
+
+    private static boolean isVirtual(Facts facts, Node node) {
+        return facts.topology().find(node.machine(), VirtualMachine.class).isPresent();
     }
 
     static Edit edit(String label, List<Node> nodes) {
@@ -41,7 +45,9 @@ final class FenceByWatchdog implements Cure {
         List<Node> starting = facts.fencing().isByWatchdog() ? nodes
                 : Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).distinct().toList();
         Optional<ElementId> shown = nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element()));
-        return new Candidate(edit(label(nodes, trouble), nodes), shown, Effort.EQUIPMENT).needing(SbdPrerequisites.of(facts, starting))
+        // For nodes in VMs, a disk on an existing array comes first.
+        Effort effort = nodes.stream().anyMatch(node -> isVirtual(facts, node)) ? Effort.MACHINE : Effort.EQUIPMENT;
+        return new Candidate(edit(label(nodes, trouble), nodes), shown, effort).needing(SbdPrerequisites.of(facts, starting))
                 .asTotal();
     }
 

@@ -100,9 +100,7 @@ final class SbdDisks {
         edits.apply(Edit.of("", design -> SbdDiskFencing.added(design, paths, names)));
         List<String> work = new ArrayList<>();
         if (!paths.equals(present)) {
-            work.add("Create a small raw volume for SBD on %s, and enter its device path. Never put it on DRBD or a logical volume."
-                    .formatted(Names.listed(storages.stream().filter(id -> holders(trouble.facts()).stream().noneMatch(old -> old.id().equals(id)))
-                            .map(id -> array(id).name()).toList())));
+            work.add("Enter the device path of each new SBD disk. It must be a raw shared volume, never DRBD or a logical volume.");
             work.add("Restart the whole cluster, because sbd reads its disks only when it starts.");
         }
         work.add("Give %s a path to %s.".formatted(Ranges.of(names), Count.form(paths.size(), "the SBD disk", "each SBD disk")));
