@@ -32,7 +32,8 @@ final class AddSiteLink implements Cure {
         }
         List<ElementId> sites = List.copyOf(neighbours);
         sites.stream().skip(1).filter(other -> !areLinked(sites.getFirst(), other, trouble)).forEach(
-                other -> candidates.add(adding("a direct site link", between(sites.getFirst(), other, trouble), sites.getFirst(), trouble)));
+                other -> candidates.add(adding("a direct site link", between(sites.getFirst(), other, trouble), sites.getFirst(),
+                        trouble)));
         return candidates;
     }
 
@@ -43,7 +44,8 @@ final class AddSiteLink implements Cure {
 
     private static SiteLink between(ElementId from, ElementId to, Trouble trouble) {
         Topology topology = trouble.topology();
-        return SiteLinks.between(topology.find(from).orElseThrow(), topology.find(to).orElseThrow(), new Fresh(trouble.design(), Design.EMPTY));
+        return SiteLinks.between(topology.find(from).orElseThrow(), topology.find(to).orElseThrow(), new Fresh(trouble.design(),
+                Design.EMPTY));
     }
 
     private static SiteLink copy(SiteLink model, Trouble trouble) {

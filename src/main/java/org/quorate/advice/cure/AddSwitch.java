@@ -52,7 +52,8 @@ final class AddSwitch implements StandardDesign {
     private static Optional<ElementId> place(Switch failed, Installation installation) {
         List<ElementId> places = installation.otherPlaces(failed);
         Optional<ElementId> near = places.stream().filter(other -> installation.isSameSite(Optional.of(other), failed.place())).findFirst();
-        return failed.place().map(own -> near.orElse(installation.trouble().outage().works(own) || places.isEmpty() ? own : places.getFirst()));
+        return failed.place().map(own -> near.orElse(installation.trouble().outage().works(own) || places.isEmpty() ? own : places
+                .getFirst()));
     }
 
     /// Whether Corosync has one link, on a network of its own that only the failed switch carries. Without a network for the clients,

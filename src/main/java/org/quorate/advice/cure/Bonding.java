@@ -3,12 +3,12 @@ package org.quorate.advice.cure;
 import java.util.List;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
-import org.quorate.text.Names;
 import org.quorate.model.Network;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
+import org.quorate.text.Names;
 
 /// Describes the work on the devices that second ports need. No export configures it.
 final class Bonding {

@@ -55,7 +55,8 @@ final class MoveCable implements Cure {
         if (moved.isEmpty()) {
             return Optional.empty();
         }
-        String owners = Names.listed(moved.stream().flatMap(port -> trouble.topology().find(port.element()).stream()).map(Element::name).toList(), NAMED);
+        String owners = Names.listed(moved.stream().flatMap(port -> trouble.topology().find(port.element()).stream()).map(Element::name)
+                .toList(), NAMED);
         String label = "Move one %s cable of %s from %s to %s".formatted(network.name(), owners, failed.name(), target.get().name());
         return Optional.of(Candidate.of(label, Optional.of(moved.getFirst().element()), Effort.RECABLING,
                 design -> patched(new Draft(design, trouble.facts()), moved, target.get().id())));

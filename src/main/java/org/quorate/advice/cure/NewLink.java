@@ -14,7 +14,8 @@ final class NewLink {
 
     /// Returns the edit that cables a new ring, followed by the link over that ring.
     static Edit over(NewRing ring, Edit cabling) {
-        List<Assumed> subnet = ring.network().subnet().map(text -> new Assumed("subnet of " + ring.network().name(), text)).stream().toList();
+        List<Assumed> subnet =
+                ring.network().subnet().map(text -> new Assumed("subnet of " + ring.network().name(), text)).stream().toList();
         return cabling.then(Edit.of("", design -> NewLinks.linked(design, ring.link(), ring.network()))).assuming(subnet);
     }
 

@@ -14,7 +14,6 @@ import org.quorate.compose.cabling.SwitchPair;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
-import org.quorate.text.Names;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
@@ -23,6 +22,7 @@ import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
 
 /// Adds a path around a failed switch or port, with second ports on the switches that the design has.
 final class SecondPath implements Cure {

@@ -56,7 +56,8 @@ record SwitchLoss(Switch failed, List<ElementId> shared, List<ElementId> rings, 
     }
 
     private static boolean endsAt(NetworkPath path, Switch device) {
-        return path.to().endpoint().host().isEmpty() && path.to().attachment().flatMap(Attachment::through).equals(Optional.of(device.id()));
+        return path.to().endpoint().host().isEmpty() && path.to().attachment().flatMap(Attachment::through).equals(Optional.of(device
+                .id()));
     }
 
     private static List<ElementId> networks(Stream<NetworkPath> paths, Switch device) {

@@ -126,7 +126,8 @@ public record SwitchPair(ElementId first, ElementId second) {
         return changed(design, draft -> {
             networks.forEach(network -> draft.carry(second, network));
             for (Element device : draft.all(Element.class).stream().filter(isMoved).toList()) {
-                Element moved = Ports.changeAll(device, port -> isOnFirst(port) && networks.contains(port.network()) ? onSecond(port) : port);
+                Element moved = Ports.changeAll(device, port -> isOnFirst(port) && networks.contains(port.network()) ? onSecond(port)
+                        : port);
                 if (!moved.equals(device)) {
                     draft.put(moved);
                 }

@@ -120,7 +120,8 @@ public final class CableLinks {
                 ElementId to = cable.to().orElseThrow();
                 boolean isPair = topology.find(cable.from().element(), Switch.class).flatMap(device -> SwitchPairs.peer(topology, device))
                         .equals(cable.to());
-                String caption = (isPair ? "link between %s and %s" : "uplink from %s to %s").formatted(name(cable.from()), name(cable.to()));
+                String caption = (isPair ? "link between %s and %s" : "uplink from %s to %s").formatted(name(cable.from()), name(cable
+                        .to()));
                 Link.End head = isPair ? Link.End.NONE : Link.End.TRIANGLE;
                 yield new Link(line.from().part("uplink " + to), LinkKind.UPLINK, caption, ends,
                         new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, head), "")

@@ -14,6 +14,7 @@ import org.quorate.analysis.NetworkPath;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.hardware.HardwareKind;
+import org.quorate.cli.GoalCases;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CableRow;
 import org.quorate.compose.cabling.CablingSetup;
@@ -32,7 +33,6 @@ import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 import org.quorate.rules.DesignCheck;
-import org.quorate.cli.GoalCases;
 import org.quorate.simulate.whatif.event.Event;
 
 class AddSwitchTest {
@@ -73,7 +73,8 @@ class AddSwitchTest {
 
     /// Returns phrases such as `ring0 sw-1`, with the port of the BMC last.
     private static List<String> cables(Topology topology, String device) {
-        return Ports.all(named(topology, PhysicalElement.class, device)).stream().map(port -> topology.find(port.network()).orElseThrow().name()
+        return Ports.all(named(topology, PhysicalElement.class, device)).stream().map(port -> topology.find(port.network()).orElseThrow()
+                .name()
                 + " " + port.through().flatMap(topology::find).map(Element::name).orElse("?")).toList();
     }
 
@@ -161,7 +162,8 @@ class AddSwitchTest {
 
     @Test
     void aSwitchOfAnotherRingAlsoTakesTheBonds() throws IOException {
-        Design design = draft(PAIR, "24}]", "24}, {name: ring1, purpose: cluster}]", "[office]}]", "[office]}, {name: spare, networks: [ring1]}]");
+        Design design = draft(PAIR, "24}]", "24}, {name: ring1, purpose: cluster}]", "[office]}]",
+                "[office]}, {name: spare, networks: [ring1]}]");
 
         Topology after = planned(design);
 
