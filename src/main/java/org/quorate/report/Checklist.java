@@ -2,7 +2,6 @@ package org.quorate.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.quorate.analysis.preparation.Preparation;
 import org.quorate.analysis.preparation.PreparationSummary;
 import org.quorate.export.DeploymentStages;
@@ -14,7 +13,9 @@ import org.quorate.model.TaskGroup;
 /// What has to be on the machines, to be ticked off.
 final class Checklist {
 
-    static final String OPEN_TASKS = "Open tasks";
+    static final String OUTSIDE = "To do outside the cluster";
+    /// The share of page 1 that tasks can take.
+    private static final int LETTERS_ON_FIRST_PAGE = 900;
 
     private Checklist() {
     }
@@ -31,22 +32,30 @@ final class Checklist {
                 table.html("prepare"));
     }
 
-    /// Returns the tasks that are due before the deployment. Risks are among the decisions.
-    static List<String> dueTasks(Review review) {
-        return review.design().info().tasks().stream().filter(task -> task.when() == OutsideTask.When.BEFORE && !RiskTasks.isRisk(task))
-                .map(OutsideTask::text).toList();
+    /// Returns the tasks without the risks, which are among the decisions.
+    static List<OutsideTask> tasks(Review review) {
+        return review.design().info().listedTasks().stream().filter(task -> !RiskTasks.isRisk(task)).toList();
     }
 
-    static Optional<FirstPage.Section> onFirstPage(Review review) {
-        Table table = new Table().column("Done", 7).column("Task", 93);
-        dueTasks(review).forEach(task -> table.row(Html.of("td", Table.box()).styled("tick"), task));
-        return table.isEmpty() ? Optional.empty() : Optional.of(new FirstPage.Section(OPEN_TASKS, table, "decide", ""));
+    /// Returns the tasks that are due before the deployment. Of too many, it returns the last, because advice appends its own.
+    static List<String> onFirstPage(Review review) {
+        List<String> shown = new ArrayList<>();
+        int room = LETTERS_ON_FIRST_PAGE;
+        for (OutsideTask task : tasks(review).reversed()) {
+            if (task.when() == OutsideTask.When.BEFORE) {
+                room -= task.text().length();
+                if (room >= 0 || shown.isEmpty()) {
+                    shown.addFirst(task.text());
+                }
+            }
+        }
+        return shown;
     }
 
-    /// Lists all tasks in their order, if some are due later than those on page 1.
+    /// Lists all tasks, unless page 1 has done so.
     static List<Html> outside(Review review) {
         Info info = review.design().info();
-        if (info.tasks().stream().allMatch(task -> task.when() == OutsideTask.When.BEFORE)) {
+        if (onFirstPage(review).size() == tasks(review).size()) {
             return List.of();
         }
         Table table = new Table().column("Done", 7).column("Task", 93);
@@ -54,7 +63,7 @@ final class Checklist {
             table.group(group.title());
             group.texts().forEach(task -> table.row(Html.of("td", Table.box()).styled("tick"), task));
         }
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "To do outside the cluster")));
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", OUTSIDE)));
         DeploymentStages.instruction(info).ifPresent(sentence -> section.add(Html.of("p", sentence)));
         section.add(table.html("prepare"));
         return section;

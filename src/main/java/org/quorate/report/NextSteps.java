@@ -28,7 +28,7 @@ final class NextSteps {
 
     /// @param recovery the steps for a cluster that was found in trouble
     List<Html> section(List<String> recovery) {
-        List<String> steps = new ArrayList<>(recovery);
+        List<Object> steps = new ArrayList<>(recovery);
         if (!review.facts().origins().cib() || review.facts().nodes().clusterNodes().isEmpty()) {
             steps.add("Import the complete CIB (the output of cibadmin --query).");
         }
@@ -36,10 +36,7 @@ final class NextSteps {
         if (decisions > 0) {
             steps.add("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")));
         }
-        int tasks = Checklist.dueTasks(review).size();
-        if (tasks > 0) {
-            steps.add("Do the %s under %s.".formatted(Count.form(tasks, "task", tasks + " tasks"), Checklist.OPEN_TASKS));
-        }
+        tasks().ifPresent(steps::add);
         corosync().ifPresent(steps::add);
         if (review.uncompared().isPresent()) {
             steps.add("Compare the design with all files of the cluster.");
@@ -56,6 +53,14 @@ final class NextSteps {
                             : "Go through the preparation checklist, run the acceptance tests, and sign the report."));
         }
         return List.of(Html.of("h2", "Next steps"), Html.of("ol", steps.stream().map(step -> Html.of("li", step)).toList()));
+    }
+
+    private Optional<List<Object>> tasks() {
+        int count = Checklist.tasks(review).size();
+        List<Html> shown = Checklist.onFirstPage(review).stream().<Html>map(task -> Html.of("div", Table.box(), " " + task + " ")).toList();
+        String step = shown.size() == count ? Checklist.OUTSIDE + ": "
+                : "Do the %s under %s%s ".formatted(Count.of(count, "task"), Checklist.OUTSIDE, shown.isEmpty() ? "." : ", including:");
+        return count == 0 ? Optional.empty() : Optional.of(List.of(step, shown));
     }
 
     private Optional<String> fixes() {

@@ -125,7 +125,6 @@ public final class ReportText {
         List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
         tables.removeIf(section -> (review.isRefused() || review.found().isPresent()) && section.table().isEmpty());
         PlanSection.of(review).ifPresent(tables::addFirst);
-        Checklist.onFirstPage(review).ifPresent(tables::add);
         decisions.optionalSection().ifPresent(tables::add);
         if (!review.goals().columns().isEmpty()) {
             tables.addFirst(MatrixSection.of(review));

@@ -29,8 +29,8 @@ class CaseAdviceTest {
     @CsvSource(delimiter = '|', textBlock = """
             advice/guests-too-big         | Add 16 GiB of memory to each of oak1 to oak3. Set utilization hv_memory=81920 on oak1 to oak3
             advice/remote-on-admin-switch | Set server=10.71.0.21 on fern1. Set server=10.71.0.22 on fern2
-            advice/db-async               | Replicate stock-ha to oak2 (synchronous). Add a replica of stock-ha on oak3 (synchronous). \
-            Remove the constraint not-on-third. Set clone-max=3 on stock-ha
+            advice/db-async               | Replicate stock-ha to oak1 and oak2 (synchronous). \
+            Add a replica of stock-ha on oak3 (synchronous). Remove the constraint not-on-third. Set clone-max=3 on stock-ha
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
             advice/fence-copied           | Set pcmk_host_list=fern2 on fence-fern2
             advice/shop-one-array         | Add the array san-1-2 in rack-2. Mirror san-1 to san-1-2
