@@ -98,7 +98,7 @@ record FencingInstructions(Delta delta) {
         if (!hasAllMembers) {
             return Ranges.sorted(named);
         }
-        return "all cluster nodes" + (named.isEmpty() ? "" : " and " + Ranges.sorted(named));
+        return "all cluster nodes" + (named.isEmpty() ? "" : " and for " + Ranges.sorted(named));
     }
 
     private List<String> ofOutlets() {

@@ -1,8 +1,10 @@
 package org.quorate.diff.instructions;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.Links;
 import org.quorate.diff.instructions.Delta.Changed;
 import org.quorate.model.ElementId;
@@ -39,22 +41,31 @@ record NetworkInstructions(Delta delta) {
                 addPorts(change, ports);
             }
         }
-        sentences.addAll(ports.cover(delta, delta::ofOwners));
+        List<String> connections = ports.cover(delta, delta::ofOwners);
+        sentences.addAll(connections);
         Sentences bonds = new Sentences();
         for (Changed<Network> network : delta.changed(Network.class)) {
             if (network.now().bonded() && !network.old().bonded()) {
                 bonds.add("Bond the ports on", network.now(), "");
             }
         }
-        sentences.addAll(bonds.cover(delta, Delta::names));
+        List<String> bonding = bonds.cover(delta, Delta::names);
+        // A second port on a network implies its bond.
+        sentences.addAll(connections.isEmpty() ? bonding : List.of());
         return sentences;
     }
 
     private List<String> ofSwitches() {
         Sentences sentences = new Sentences();
-        for (Switch now : delta.after().all(Switch.class).toList()) {
+        Set<Set<ElementId>> linked = new HashSet<>();
+        // Two switches can name each other. The newer one gets the sentence.
+        for (Switch now : delta.after().all(Switch.class).toList().reversed()) {
             Optional<Switch> old = delta.before().find(now.id(), Switch.class);
             List<ElementId> uplinks = Delta.without(now.uplinks(), old.map(Switch::uplinks).orElse(List.of()));
+            if (!uplinks.isEmpty()) {
+                delta.cover(now.id());
+            }
+            uplinks.removeIf(other -> !linked.add(Set.copyOf(List.of(now.id(), other))));
             if (!uplinks.isEmpty()) {
                 sentences.add("Link", now, " to " + delta.namesOf(uplinks));
             }

@@ -1,8 +1,13 @@
 package org.quorate.diff.instructions;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.Capacity;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.diff.instructions.Delta.Changed;
 import org.quorate.model.ElementId;
@@ -18,8 +23,10 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.simulate.goal.search.MissingCapacity;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
+import org.quorate.text.Ranges;
 
 /// Describes new sites and racks, and what is installed in them, moved or enlarged.
 record PlaceInstructions(Delta delta) {
@@ -114,7 +121,28 @@ record PlaceInstructions(Delta delta) {
                 upgrades.add("Add %s to".formatted(Count.of(cores, "CPU core")), host.now(), "");
             }
         }
-        return upgrades.cover(delta, hosts -> (hosts.size() > 1 ? "each of " : "") + Delta.names(hosts));
+        List<String> ofHosts = upgrades.cover(delta, hosts -> (hosts.size() > 1 ? "each of " : "") + Delta.names(hosts));
+        return ofHosts.isEmpty() ? ofMemoryInUtilization() : ofHosts;
+    }
+
+    /// A design may state memory only as the utilization of its nodes, which then also has to be set.
+    private List<String> ofMemoryInUtilization() {
+        Map<Integer, List<String>> nodesByAmount = new LinkedHashMap<>();
+        for (Node node : delta.earlier().nodes().all()) {
+            int memory = growth(memory(delta.earlier(), node), memory(delta.later(), node));
+            if (memory > 0) {
+                nodesByAmount.computeIfAbsent(memory, _ -> new ArrayList<>()).add(node.name());
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        nodesByAmount.forEach((memory, nodes) -> sentences.add(
+                "Add %s of memory to %s%s".formatted(new MemorySize(memory), nodes.size() > 1 ? "each of " : "", Ranges.sorted(nodes))));
+        return sentences;
+    }
+
+    private static Optional<Integer> memory(Facts facts, Node node) {
+        Map<String, Integer> offered = Capacity.amounts(facts.nodes().utilization(node.name()));
+        return MissingCapacity.IN_MEBIBYTES.stream().filter(offered::containsKey).map(offered::get).max(Comparator.naturalOrder());
     }
 
     private static int growth(Optional<Integer> old, Optional<Integer> now) {

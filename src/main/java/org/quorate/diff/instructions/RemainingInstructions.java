@@ -1,6 +1,7 @@
 package org.quorate.diff.instructions;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -78,8 +79,14 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         return switch (change.key().type()) {
             case HARDWARE, COROSYNC, LINK_NETWORKS, REPLICAS -> false;
             case SBD -> change.kind() == Kind.CHANGED && sbdDisks(delta.before()).equals(sbdDisks(delta.after()));
+            case PROPERTIES -> !isOnlyWatchdogTimeout(change);
             default -> true;
         };
+    }
+
+    private boolean isOnlyWatchdogTimeout(ObjectChange change) {
+        boolean startsWatchdogFencing = delta.later().fencing().isByWatchdog() && !delta.earlier().fencing().isByWatchdog();
+        return startsWatchdogFencing && change.values().stream().allMatch(value -> value.key().option().endsWith("-watchdog-timeout"));
     }
 
     private static List<String> sbdDisks(Topology topology) {
@@ -135,7 +142,20 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         if (primitives.isEmpty()) {
             added.forEach(each -> sentences.add("Add the %s %s".formatted(Term.of(each).one(), each.name())));
         }
+        List<String> dependents = coverConstraintsOf(added);
+        if (!dependents.isEmpty()) {
+            sentences.add(sentences.removeLast() + ", with constraints for " + Ranges.sorted(dependents));
+        }
         return sentences;
+    }
+
+    /// Returns the other resources that these constraints name.
+    private List<String> coverConstraintsOf(List<Resource> added) {
+        List<String> names = added.stream().map(Resource::name).toList();
+        List<Constraint> constraints =
+                delta.added(Constraint.class).stream().filter(each -> !Collections.disjoint(each.resources(), names)).toList();
+        delta.cover(constraints);
+        return constraints.stream().flatMap(each -> each.resources().stream()).filter(name -> !names.contains(name)).toList();
     }
 
     private List<String> ofNewConstraints() {
@@ -143,7 +163,7 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         Map<String, List<String>> resourcesByPattern = new LinkedHashMap<>();
         for (Constraint constraint : delta.added(Constraint.class)) {
             List<String> resources = constraint.resources();
-            if (!resources.isEmpty() && newResources.containsAll(resources)) {
+            if (delta.isCovered(constraint.id()) || (!resources.isEmpty() && newResources.containsAll(resources))) {
                 delta.cover(constraint.id());
                 continue;
             }
