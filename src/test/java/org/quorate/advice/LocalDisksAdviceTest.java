@@ -83,7 +83,8 @@ class LocalDisksAdviceTest {
         assertThat(after.all(Clone.class)).hasSize(2).allSatisfy(clone -> assertThat(
                 List.of("promotable", "notify", "clone-max", "promoted-max")).map(name -> clone.meta(name).orElseThrow())
                 .containsExactly("true", "true", "2", "1"));
-        assertThat(after.all(ColocationConstraint.class)).map(each -> each.resource() + " " + each.withRole().orElseThrow() + " " + each.with())
+        assertThat(after.all(ColocationConstraint.class)).map(each -> each.resource() + " " + each.withRole().orElseThrow() + " " + each
+                .with())
                 .containsExactly("vm-box1 Promoted drbd-box1-clone", "vm-box2 Promoted drbd-box2-clone");
         assertThat(after.all(OrderConstraint.class)).map(each -> each.firstAction().orElseThrow() + " " + each.first() + " " + each.then())
                 .containsExactly("promote drbd-box1-clone vm-box1", "promote drbd-box2-clone vm-box2");

@@ -55,7 +55,8 @@ final class MirrorStorage implements Cure {
 
     private static Candidate toNewArray(SharedStorage array, Optional<ElementId> place, Trouble trouble) {
         NewArray second = NewArray.like(array, place, trouble);
-        return mirror(array, second.array(), second.edit(), "a second array" + new Installation(trouble).in(place), Effort.MACHINE, trouble);
+        return mirror(array, second.array(), second.edit(), "a second array" + new Installation(trouble).in(place), Effort.MACHINE,
+                trouble);
     }
 
     /// @param preparation adds the second array, if it is new
@@ -74,8 +75,8 @@ final class MirrorStorage implements Cure {
                 design -> Changes.element(design, array.id(), SharedStorage.class, own -> own.withLuns(luns))).then(preparation);
         String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
         return new Candidate(edit, Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
-                        ? "Set up synchronous replication with automatic failover, for example with DRBD."
-                        : "Set up the mirror on the arrays" + witnessSite + ".");
+                ? "Set up synchronous replication with automatic failover, for example with DRBD."
+                : "Set up the mirror on the arrays" + witnessSite + ".");
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

@@ -65,7 +65,8 @@ record NewArray(SharedStorage array, Edit edit) {
     private NewArray cabled(List<ElementId> devices, Predicate<CableRow> isUsed, Trouble trouble) {
         Design design = edit.apply(trouble.design());
         CablingSetup setup = new CablingSetup(design, Facts.of(design.topology()), devices);
-        return new NewArray(array, edit.then(setup.edit(setup.proposal().stream().filter(isUsed).map(row -> row.withWanted(true)).toList())));
+        return new NewArray(array, edit.then(setup.edit(setup.proposal().stream().filter(isUsed).map(row -> row.withWanted(true))
+                .toList())));
     }
 
     private NewArray assumingAddresses(Trouble trouble) {

@@ -113,7 +113,8 @@ final class NewDrbdResource {
         for (int number = 0; number < own.size(); number++) {
             LocalVolume volume = own.get(number);
             String device = "/dev/drbd/by-res/%s/%d".formatted(name, number);
-            List<ElementId> mirrors = disks.stream().filter(each -> !each.place().equals(volume.disk().place())).map(SharedStorage::id).toList();
+            List<ElementId> mirrors = disks.stream().filter(each -> !each.place().equals(volume.disk().place())).map(SharedStorage::id)
+                    .toList();
             mirrored = mirrored.then(volume.storedOn(volume.disk(), device, mirrors, draft));
             String holder = volume.disk().place().flatMap(draft.facts().nodes()::on).orElseThrow().name();
             volumeWork.add("%s to %s on %s".formatted(volume.owner().name(), device, holder));
@@ -135,7 +136,8 @@ final class NewDrbdResource {
         String nodes = listed(all.stream().flatMap(each -> each.pair.stream()).map(Node::name));
         List<String> work = new ArrayList<>();
         work.add(("Install DRBD on %s, and define a DRBD resource for %s, with protocol C, its own port from 7788, and a backing device of "
-                + "the same size on both nodes.").formatted(nodes, (all.size() > 1 ? "each of " : "") + listed(all.stream().map(each -> each.name))));
+                + "the same size on both nodes.").formatted(nodes, (all.size() > 1 ? "each of " : "") + listed(all.stream().map(
+                        each -> each.name))));
         work.add("Run drbdadm create-md and drbdadm up on both nodes, and drbdadm primary --force on the node that has the data.");
         work.add("Stop the services, and copy the data of %s.".formatted(listed(all.stream().flatMap(each -> each.volumeWork.stream()))));
         List<LocalVolume> volumes = all.stream().flatMap(each -> each.volumes.stream()).toList();
@@ -143,7 +145,8 @@ final class NewDrbdResource {
             work.add("Enter the new disk paths in the configuration of each VM, and copy that configuration to both hosts.");
         }
         if (volumes.stream().anyMatch(volume -> volume.keepsPath() && volume.lun().isPresent())) {
-            work.add("Create each volume group or pool on its DRBD device, and exclude the backing devices from scans (the filter in lvm.conf).");
+            work.add(
+                    "Create each volume group or pool on its DRBD device, and exclude the backing devices from scans (the filter in lvm.conf).");
         }
         work.add("When both nodes are UpToDate, run drbdadm down on both. Then set fencing resource-and-stonith in DRBD, with the handlers "
                 + "fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).");

@@ -42,7 +42,8 @@ record StorageInstructions(Delta delta) {
         List<ElementId> mirrors = Delta.without(lun.mirrors(), old.map(Lun::mirrors).orElse(List.of()));
         if (!mirrors.isEmpty()) {
             String witness = lun.witness().map(site -> ", with a witness in " + delta.name(site)).orElse("");
-            String start = PlaceTree.of(delta.after()).isInMachine(storage) ? "Replicate the volume %s from".formatted(lun.name()) : "Mirror";
+            String start = PlaceTree.of(delta.after()).isInMachine(storage) ? "Replicate the volume %s from".formatted(lun.name())
+                    : "Mirror";
             sentences.add(start, storage, " to " + delta.namesOf(mirrors) + witness);
         } else if (old.isEmpty()) {
             sentences.add("Create the volume %s on".formatted(lun.name()), storage, "");

@@ -15,7 +15,8 @@ class RestartingGuestTest {
 
     private static String cause(String guests) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/cases/drafts/address-waits-for-guest.yaml"));
-        CheckedDesign checked = DesignCheck.of(Advise.CHECKER, GoalCases.parsed(text.replace("\"#kind\", operation: eq, value: container", guests)));
+        CheckedDesign checked = DesignCheck.of(Advise.CHECKER, GoalCases.parsed(text.replace("\"#kind\", operation: eq, value: container",
+                guests)));
         return GoalCause.of(checked.facts(), checked.goals().misses()).getFirst().chain().summary();
     }
 
