@@ -33,7 +33,7 @@ class CaseAdviceTest {
             Add a replica of stock-ha on oak3 (synchronous). Remove the constraint not-on-third. Set clone-max=3 on stock-ha
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
             advice/fence-copied           | Set pcmk_host_list=fern2 on fence-fern2
-            advice/shop-one-array         | Add the array san-1-2 in rack-2. Mirror san-1 to san-1-2
+            advice/shop-one-array         | Add the array san-2 in rack-2. Mirror san-1 to san-2
             advice/disk-in-host           | Move the disks of erp from kvm1-ssd to netapp
             advice/rings-on-one-switch    | Move one hb0 cable of each host from swa to swb
             advice/pinned-connections     | Remove the constraints avoid-app1-on-kvm2, avoid-app1-on-kvm3, avoid-app2-on-kvm2 \

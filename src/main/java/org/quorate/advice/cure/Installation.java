@@ -174,12 +174,6 @@ record Installation(Trouble trouble) {
         return result;
     }
 
-    /// Returns the supplies that a copy needs: those of its model, or else as many as the hosts have.
-    List<PowerSupply> suppliesLike(Equipment model) {
-        return !model.supplies().isEmpty() ? model.supplies()
-                : trouble.topology().all(Host.class).map(Host::supplies).max(Comparator.comparingInt(List::size)).orElse(List.of());
-    }
-
     /// Returns a working site that has neither of two locations, preferably that of the quorum device.
     Optional<ElementId> thirdSite(Optional<ElementId> one, Optional<ElementId> other) {
         if (isSameSite(one, other)) {

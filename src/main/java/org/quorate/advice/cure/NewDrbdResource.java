@@ -145,8 +145,7 @@ final class NewDrbdResource {
             work.add("Enter the new disk paths in the configuration of each VM, and copy that configuration to both hosts.");
         }
         if (volumes.stream().anyMatch(volume -> volume.keepsPath() && volume.lun().isPresent())) {
-            work.add(
-                    "Create each volume group or pool on its DRBD device, and exclude the backing devices from scans (the filter in lvm.conf).");
+            work.add("Create each volume group or pool on its DRBD device. For LVM, exclude the backing devices in lvm.conf.");
         }
         work.add("When both nodes are UpToDate, run drbdadm down on both. Then set fencing resource-and-stonith in DRBD, with the handlers "
                 + "fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).");

@@ -9,18 +9,14 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.cabling.StorageCables;
 import org.quorate.compose.drop.Linking;
-import org.quorate.compose.drop.NewFeed;
 import org.quorate.compose.drop.PaletteDrop;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
-import org.quorate.model.Pdu;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
-import org.quorate.model.PowerFeed;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
@@ -46,12 +42,12 @@ record SbdTarget(EditSequence edits) {
         Optional<Network> network = network();
         network.ifPresent(each -> provideSwitch(each, place));
         SharedStorage cabled = StorageCables.addedTo(target, edits.draft().design());
-        boolean isCabled = !cabled.ports().isEmpty() && cabled.ports().stream().allMatch(port -> isInSite(port.through(), place));
+        boolean isCabled = !cabled.ports().isEmpty() && cabled.ports().stream().allMatch(port -> edits.isInSite(port.through(), place));
         List<Assumed> addresses = cabled.ports().stream().filter(_ -> isCabled).flatMap(port -> port.fixedAddress().stream())
                 .map(address -> new Assumed("address of " + name, address)).toList();
         edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))).assuming(addresses));
         network.filter(_ -> !isCabled).ifPresent(each -> connect(id, each.id(), REDUNDANT));
-        power(id, place);
+        edits.power(id, place);
         return id;
     }
 
@@ -90,7 +86,7 @@ record SbdTarget(EditSequence edits) {
         edits.apply(Edit.of("", design -> design.withTopology(PortSwitches.inferredIn(design.topology()))));
         Verdict offered = PaletteDrop.of(edits.draft(), PaletteItem.SWITCH, place);
         ElementId added = edits.choose(offered, after -> carriers(after, network.id()).count() > others.size()).orElseThrow();
-        power(added, place);
+        edits.power(added, place);
         // If the design does not show how its sites are joined, uplinks would route the whole cluster through this switch.
         if (edits.topology().all(SiteLink.class).findAny().isPresent() || !SiteCables.of(edits.topology()).all().isEmpty()) {
             others.forEach(other -> edits.link(added, other.id()));
@@ -117,30 +113,7 @@ record SbdTarget(EditSequence edits) {
 
     /// Returns the switches of a network in the site of a place, those in the place itself first.
     private List<ElementId> switches(ElementId network, Optional<ElementId> place) {
-        return carriers(edits.topology(), network).filter(each -> isInSite(Optional.of(each.id()), place))
+        return carriers(edits.topology(), network).filter(each -> edits.isInSite(Optional.of(each.id()), place))
                 .sorted(Comparator.comparing(each -> !each.place().equals(place))).map(Switch::id).toList();
-    }
-
-    /// An object without a known site can be in any.
-    private boolean isInSite(Optional<ElementId> object, Optional<ElementId> place) {
-        PlaceTree places = PlaceTree.of(edits.topology());
-        Optional<ElementId> site = object.flatMap(places::site);
-        return site.isEmpty() || place.isEmpty() || site.equals(place.flatMap(places::site));
-    }
-
-    private void power(ElementId equipment, Optional<ElementId> place) {
-        Topology topology = edits.topology();
-        if (topology.all(Equipment.class).allMatch(each -> each.supplies().isEmpty())) {
-            return;
-        }
-        List<ElementId> sources = topology.all(Pdu.class).filter(pdu -> pdu.rack().equals(place)).map(Pdu::id).toList();
-        if (sources.isEmpty()) {
-            sources = topology.all(PowerFeed.class).map(PowerFeed::id).filter(feed -> isInSite(Optional.of(feed), place)).toList();
-        }
-        if (sources.isEmpty()) {
-            Optional<ElementId> site = place.flatMap(PlaceTree.of(topology)::site);
-            sources = List.of(edits.accept(NewFeed.unused(edits.draft().design(), edits.draft().facts(), site)));
-        }
-        sources.stream().limit(REDUNDANT).forEach(source -> edits.link(equipment, source));
     }
 }
