@@ -3,6 +3,7 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Assumed;
@@ -35,6 +36,12 @@ public record Advice(Weakness weakness, List<String> changes, Edit cure, Optiona
     /// Unsafe advice is given only if no safe change was found.
     public boolean isUnsafe() {
         return price.drawbacks().stream().anyMatch(Price::isUnsafe);
+    }
+
+    Advice without(Predicate<Price> isVoid) {
+        AdvicePrice lower = new AdvicePrice(price.purchases(), price.interruptions(), price.manualWork(),
+                price.drawbacks().stream().filter(isVoid.negate()).toList(), price.remainingHarm());
+        return new Advice(weakness, changes, cure, element, promise, lower, before, after, instructions);
     }
 
     /// Returns the edit that every front end applies. It also saves the purchases, the manual work and any risk as tasks.

@@ -20,7 +20,9 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Gives all of Quorate's advice about failures. A search takes seconds; `LongWork` follows and cancels it.
@@ -166,6 +168,20 @@ public final class Advisor {
                 progress.accept(new Plan(List.copyOf(proposals), false));
             }
         }
-        return new Plan(List.copyOf(proposals), open.isEmpty());
+        return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
+    }
+
+    /// A failure that gets worse only until a later step is no price of the plan.
+    private static List<Proposal> withoutPassingHarm(List<Proposal> proposals, CheckedDesign start, CheckedDesign finished) {
+        boolean hasHarm = proposals.stream().anyMatch(each -> each instanceof Advice step && step.after() != finished
+                && step.price().drawbacks().stream().anyMatch(Advisor::isWorseFailure));
+        if (!hasHarm || ChangeGuard.ofAdvice(start, start, finished).prices().stream().anyMatch(Price::isUnsafe)) {
+            return List.copyOf(proposals);
+        }
+        return proposals.stream().map(each -> each instanceof Advice step ? step.without(Advisor::isWorseFailure) : each).toList();
+    }
+
+    private static boolean isWorseFailure(Price price) {
+        return price.kind() == Price.Kind.WORSE_FAILURE;
     }
 }

@@ -94,7 +94,10 @@ class SuggestionLawTest {
     private static void check(Design design, Random random) throws UnusableFileException {
         List<List<Event>> instants = instants(design, random);
         Design before = design;
-        for (Advice advice : Advise.advisor(design).forScenario(instants).advice()) {
+        List<Advice> found = Advise.advisor(design).forScenario(instants).advice();
+        assertThat(Advise.advisor(again(design)).forScenario(instants).advice()).as("a repeated search").extracting(Advice::text)
+                .containsExactlyElementsOf(found.stream().map(Advice::text).toList());
+        for (Advice advice : found) {
             Design changed = again(advice.edit().apply(before));
             List<StepSymptom> left = StepSymptom.in(WhatIf.of(Facts.of(advice.edit().apply(before).topology())), instants);
 

@@ -100,8 +100,8 @@ final class WorseResultPrices {
         List<Price> prices = new ArrayList<>();
         for (Map.Entry<String, HarmChange> single : singles.entrySet()) {
             String failure = single.getKey();
-            if (endsWorse(single.getValue()) && !replacesLocalStorage(failure, singles)
-                    && sinceStart.singles(failure::equals).values().stream().anyMatch(WorseResultPrices::endsWorse)) {
+            if (endsWorse(single.getValue(), before) && !replacesLocalStorage(failure, singles)
+                    && sinceStart.singles(failure::equals).values().stream().anyMatch(change -> endsWorse(change, start))) {
                 if (holdsOnlyDiskOfRemoteNodes(failure)) {
                     prices.add(new Price(Kind.SINGLE_SBD_DISK, "If %s fails, sbd resets the remote nodes: %s. Three SBD disks avoid that."
                             .formatted(failure, single.getValue().now().text())));
@@ -125,10 +125,12 @@ final class WorseResultPrices {
                 && facts.nodes().of(Node.Kind.REMOTE).anyMatch(facts.fencing()::isByDisk);
     }
 
-    /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance.
-    private static boolean endsWorse(HarmChange change) {
-        Harm old = change.old();
-        boolean wasBlocked = !old.unfenced().isEmpty() && old.unfenced().containsAll(change.now().unfenced()) && !change.now().quorumLost();
+    /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance, and a new
+    /// node beside it adds nothing.
+    private static boolean endsWorse(HarmChange change, CheckedDesign earlier) {
+        Harm added = change.now().without(change.old());
+        boolean strandsKnownNode = added.unfenced().stream().anyMatch(node -> earlier.facts().nodes().find(node).isPresent());
+        boolean wasBlocked = !change.old().unfenced().isEmpty() && !strandsKnownNode && !added.quorumLost();
         return change.isWorse() && !wasBlocked;
     }
 
