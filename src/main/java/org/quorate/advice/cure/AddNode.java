@@ -58,7 +58,7 @@ final class AddNode implements StandardDesign {
         Set<ElementId> used = peers.stream().flatMap(peer -> place(peer, trouble.topology()).stream()).collect(Collectors.toSet());
         boolean isInRack = trouble.topology().find(place(peers.getFirst(), trouble.topology()), Rack.class).isPresent();
         if (isInRack && trouble.topology().all(Rack.class).anyMatch(rack -> !used.contains(rack.id()) && trouble.outage().works(rack.id()))) {
-            candidates.add(adding(count, peers, true, trouble));
+            candidates.addFirst(adding(count, peers, true, trouble));
         }
         return candidates;
     }
