@@ -122,7 +122,9 @@ public final class Advisor {
         Aim aim = new ScenarioAim(scenarios, kinds);
         Plan own = plan(aim, start, List.of(), _ -> {});
         boolean isUnanswered = own.advice().isEmpty() && (missesGoal || (!own.proposals().isEmpty() && isReachedWithGoals(aim)));
-        return isUnanswered ? forGoals() : own;
+        // Hardware for this failure alone is wasted if the plan for the goals cures it too.
+        boolean buysHardware = own.advice().stream().anyMatch(step -> !step.price().purchases().isEmpty());
+        return isUnanswered || (buysHardware && isReachedWithGoals(aim)) ? forGoals() : own;
     }
 
     /// Whether the plan for the goals also cures failures that no goal covers, such as that of the only rack of a site.

@@ -37,6 +37,9 @@ public final class GoalCases {
         return Files.readString(file).replaceFirst("\n  resources:\n", """
                 $0    - {primitive: cloud-info, agent: "ocf:heartbeat:openstack-info"}
                     - {clone: cloud-info-clone, of: cloud-info}
+                """).replaceFirst("\n  constraints:\n", """
+                $0    - {location: cloud-info-where, resource: cloud-info-clone, discovery: never,
+                       rules: [{score: -INFINITY, expressions: [{attribute: "#kind", operation: ne, value: cluster}]}]}
                 """);
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
-import org.quorate.cli.GoalCases;
+import org.quorate.designfile.DesignFile;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -58,7 +58,7 @@ class OneAnswerTest {
 
     @Test
     void aFailureWithoutAGoalGetsThePlanForTheGoalsIfOnlyThatCuresIt() throws Exception {
-        Design design = GoalCases.parsed(GoalCases.inCloud(Path.of("src/test/resources/cases/window-ship/two-buildings-one-array.yaml")));
+        Design design = DesignFile.read(Path.of("src/test/resources/cases/window-ship/two-buildings-one-array.yaml")).design();
         Advisor advisor = Advise.advisor(design);
         List<Finding> findings = Advise.CHECKER.check(design).findings();
         ElementId rack = design.topology().named(Rack.class, "rack-1").orElseThrow().id();
