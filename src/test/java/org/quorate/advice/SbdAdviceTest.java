@@ -75,11 +75,13 @@ class SbdAdviceTest {
 
         assertDiskIsLastLevel(facts);
         assertThat(withSbdDisks(facts)).extracting(SharedStorage::name).containsExactly("array");
-        assertThat(facts.sbd().disks().value().orElseThrow()).as("no existing volume is overwritten").doesNotContain("/dev/disk/by-id/spare");
+        assertThat(facts.sbd().disks().value().orElseThrow()).as("no existing volume is overwritten").doesNotContain(
+                "/dev/disk/by-id/spare");
         assertThat(advice.edit().assumed()).extracting(Assumed::what).contains("SBD disk");
         assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.SINGLE_SBD_DISK);
         assertThat(advice.promise().text()).contains("cannot verify sbd");
-        assertThat(String.join(" ", advice.price().manualWork())).contains("Restart the whole cluster", "Most servers have one", "sbd_remote");
+        assertThat(String.join(" ", advice.price().manualWork())).contains("Restart the whole cluster", "Most servers have one",
+                "sbd_remote");
     }
 
     @Test
@@ -132,7 +134,8 @@ class SbdAdviceTest {
 
         assertDiskIsLastLevel(advice.after().facts());
         assertThat(String.join(" ", advice.price().manualWork())).contains("virtual watchdog", "vSphere 7", "Red Hat");
-        assertThat(finished(draft("pair-on-vmware", "RHEL 9.4", "Debian 12")).price().manualWork()).noneMatch(each -> each.contains("Red Hat"));
+        assertThat(finished(draft("pair-on-vmware", "RHEL 9.4", "Debian 12")).price().manualWork()).noneMatch(each -> each.contains(
+                "Red Hat"));
     }
 
     @Test

@@ -36,7 +36,8 @@ final class FenceBySbdDisk implements StandardDesign {
         }
         List<ElementId> holders = SbdDisks.holders(facts).stream().map(SharedStorage::id).toList();
         boolean losesDisk = !holders.stream().allMatch(trouble.outage()::works);
-        boolean lacksLevel = trouble.unfenced().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST && !facts.fencing().isByDisk(node));
+        boolean lacksLevel = trouble.unfenced().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST && !facts.fencing().isByDisk(
+                node));
         List<Candidate> candidates = new ArrayList<>();
         if (lacksLevel && !holders.isEmpty()) {
             candidates.add(candidate(trouble, new EditSequence(trouble), holders));

@@ -19,7 +19,8 @@ final class SbdPrerequisites {
 
     /// Returns sentences for the manual work.
     static List<String> of(Facts facts, List<Node> nodes) {
-        List<Node> virtual = nodes.stream().filter(node -> facts.topology().find(node.machine(), VirtualMachine.class).isPresent()).toList();
+        List<Node> virtual = nodes.stream().filter(node -> facts.topology().find(node.machine(), VirtualMachine.class).isPresent())
+                .toList();
         List<Node> physical = nodes.stream().filter(node -> !virtual.contains(node)).toList();
         List<Node> remote = nodes.stream().filter(node -> !node.isClusterNode()).toList();
         List<Node> onVmware = virtual.stream().filter(node -> isOnVmware(facts, node)).toList();

@@ -45,7 +45,8 @@ record SbdTarget(EditSequence edits) {
         boolean isCabled = !cabled.ports().isEmpty() && cabled.ports().stream().allMatch(port -> edits.isInSite(port.through(), place));
         List<Assumed> addresses = cabled.ports().stream().filter(_ -> isCabled).flatMap(port -> port.fixedAddress().stream())
                 .map(address -> new Assumed("address of " + name, address)).toList();
-        edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))).assuming(addresses));
+        edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))).assuming(
+                addresses));
         network.filter(_ -> !isCabled).ifPresent(each -> connect(id, each.id(), REDUNDANT));
         edits.power(id, place);
         return id;
