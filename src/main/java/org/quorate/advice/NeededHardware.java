@@ -130,7 +130,8 @@ final class NeededHardware {
         for (Host host : before.all(Host.class).filter(each -> each.memory().isPresent()).toList()) {
             ofHosts += after.find(host.id(), Host.class).flatMap(Host::memory).orElse(0) - host.memory().orElseThrow();
         }
-        long ofNodes = addedMemory(ClusterNode.class, ClusterNode::utilization) + addedMemory(RemoteNodeEntry.class, RemoteNodeEntry::utilization)
+        long ofNodes = addedMemory(ClusterNode.class, ClusterNode::utilization) + addedMemory(RemoteNodeEntry.class,
+                RemoteNodeEntry::utilization)
                 + addedMemory(Primitive.class, each -> each.isRemoteConnection() ? each.utilization() : List.of());
         return Math.max(ofHosts, ofNodes);
     }
@@ -144,7 +145,8 @@ final class NeededHardware {
     }
 
     private static long memory(List<NvSet> utilization) {
-        return Capacity.amounts(utilization).entrySet().stream().filter(each -> MissingCapacity.isInMebibytes(each.getKey(), each.getValue()))
+        return Capacity.amounts(utilization).entrySet().stream().filter(each -> MissingCapacity.isInMebibytes(each.getKey(), each
+                .getValue()))
                 .mapToInt(Map.Entry::getValue).max().orElse(0);
     }
 }

@@ -7,7 +7,6 @@ import static org.quorate.simulate.goal.search.WeakDesigns.read;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.app.files.Run;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Site;

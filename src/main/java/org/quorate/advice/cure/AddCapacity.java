@@ -42,7 +42,6 @@ enum AddCapacity implements Cure {
 
     /// Memory is bought in steps, which also leave the host some for itself. In MiB.
     private static final int MEMORY_STEP = 16 * 1024;
-    
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -70,7 +69,8 @@ enum AddCapacity implements Cure {
         List<Node> nodes = facts.nodes().all().stream().filter(hosts::contains).toList();
         Map<String, Integer> offered = facts.capacity().offer(nodes.getFirst());
         boolean isUpgrade = missing.entrySet().stream()
-                .allMatch(each -> (isBySize || isMemory(each.getKey(), offered)) && each.getValue() <= offered.getOrDefault(each.getKey(), 0));
+                .allMatch(each -> (isBySize || isMemory(each.getKey(), offered)) && each.getValue() <= offered.getOrDefault(each.getKey(),
+                        0));
         if (isUpgrade != (this == MEMORY)) {
             return List.of();
         }
@@ -128,7 +128,8 @@ enum AddCapacity implements Cure {
         totals.forEach((name, total) -> {
             if (total > 0) {
                 phrases.add(!capacity.isByUtilization() ? new MemorySize(total) + " of memory"
-                        : isMemory(name, capacity.offer(node)) ? "%s of memory (%s)".formatted(new MemorySize(total), name) : total + " units of " + name);
+                        : isMemory(name, capacity.offer(node)) ? "%s of memory (%s)".formatted(new MemorySize(total), name) : total
+                                + " units of " + name);
             }
         });
         return Names.listed(phrases);
@@ -161,7 +162,8 @@ enum AddCapacity implements Cure {
 
     private static Design withUtilization(Design design, Node node, UnaryOperator<List<NvSet>> change) {
         if (node.isClusterNode()) {
-            return Changes.element(design, node.element(), ClusterNode.class, each -> each.withUtilization(change.apply(each.utilization())));
+            return Changes.element(design, node.element(), ClusterNode.class, each -> each.withUtilization(change.apply(each
+                    .utilization())));
         }
         return design.topology().named(RemoteNodeEntry.class, node.name())
                 .map(entry -> Edit.put("", entry.withUtilization(change.apply(entry.utilization()))).apply(design)).orElse(design);

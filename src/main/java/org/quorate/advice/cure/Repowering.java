@@ -38,15 +38,18 @@ record Repowering(Trouble trouble, List<Equipment> doubled, List<Equipment> move
         List<PowerSupply> supplies = equipment.supplies();
         return !trouble.outage().works(equipment.id()) && trouble.works(equipment.place()) && !supplies.isEmpty()
                 && IntStream.range(0, supplies.size())
-                        .noneMatch(i -> trouble.works(supplies.get(i).source()) && trouble.outage().works(Part.supply(equipment.id(), i + 1)));
+                        .noneMatch(i -> trouble.works(supplies.get(i).source()) && trouble.outage().works(Part.supply(equipment.id(), i
+                                + 1)));
     }
 
     Candidate candidate(String label, Candidate.Effort effort) {
         Edit edit = trouble.edit(label, this::in);
         Candidate candidate = new Candidate(edit, all().findFirst().map(Equipment::id), effort);
         String names = Names.listed(moved.stream().map(Equipment::name).toList());
-        List<Equipment> installed = moved.stream().filter(each -> trouble.unchanged().design().topology().find(each.id()).isPresent()).toList();
-        return installed.isEmpty() ? candidate : candidate.needing("Move the only power cord of %s in a maintenance window.".formatted(names));
+        List<Equipment> installed = moved.stream().filter(each -> trouble.unchanged().design().topology().find(each.id()).isPresent())
+                .toList();
+        return installed.isEmpty() ? candidate : candidate.needing("Move the only power cord of %s in a maintenance window.".formatted(
+                names));
     }
 
     private Stream<Equipment> all() {
@@ -73,7 +76,8 @@ record Repowering(Trouble trouble, List<Equipment> doubled, List<Equipment> move
         for (Equipment equipment : present) {
             int count = equipment.supplies().size();
             boolean addsSupply = count == 1 && moved.stream().noneMatch(each -> each.id().equals(equipment.id()));
-            Optional.ofNullable(chosen.get(equipment.id())).ifPresent(source -> cords.plug(equipment, addsSupply ? count : count - 1, source));
+            Optional.ofNullable(chosen.get(equipment.id())).ifPresent(source -> cords.plug(equipment, addsSupply ? count : count - 1,
+                    source));
         }
         assumed.addAll(cords.assumed());
         Design powered = cords.build();

@@ -41,7 +41,8 @@ final class SecondSupply implements Cure {
                 String label = "Add a second power supply to %s, connected to %s".formatted(
                         Ranges.of(targets.keySet().stream().map(Element::name).toList()),
                         Names.listed(targets.values().stream().distinct().toList(), NAMED));
-                candidates.add(new Repowering(trouble, List.copyOf(targets.keySet()), List.of()).candidate(label, Candidate.Effort.EQUIPMENT));
+                candidates.add(new Repowering(trouble, List.copyOf(targets.keySet()), List.of()).candidate(label,
+                        Candidate.Effort.EQUIPMENT));
             }
         }
         return candidates;

@@ -112,7 +112,8 @@ public final class Trouble {
     Edit edit(String label, Function<Draft, Edit> author) {
         Edit own = author.apply(new Draft(design, facts()));
         Design result = own.apply(design);
-        return Edit.of(label, other -> other.equals(design) ? result : author.apply(new Draft(other, Facts.of(other.topology()))).apply(other))
+        return Edit.of(label, other -> other.equals(design) ? result : author.apply(new Draft(other, Facts.of(other.topology()))).apply(
+                other))
                 .assuming(own.assumed());
     }
 

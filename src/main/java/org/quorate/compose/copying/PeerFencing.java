@@ -61,7 +61,8 @@ final class PeerFencing {
         devices.forEach(device -> counterparts.put(device.name(), counterparts(device)));
         for (FencingLevel level : fencing.levels(peer.name())) {
             List<List<String>> names = level.devices().stream().map(name -> counterparts.getOrDefault(name, List.of())).toList();
-            boolean isInherited = !(level.target() instanceof FencingLevel.NodeTarget) && copied.facts().fencing().levels(node.name()).contains(level);
+            boolean isInherited = !(level.target() instanceof FencingLevel.NodeTarget) && copied.facts().fencing().levels(node.name())
+                    .contains(level);
             if (!isInherited && names.stream().noneMatch(List::isEmpty)) {
                 draft.addLevel(node.name(), new FencingLevel.NodeTarget(node.name()), Numbers.integer(level.index()).orElseThrow(),
                         names.stream().flatMap(List::stream).distinct().toList());
@@ -95,7 +96,8 @@ final class PeerFencing {
     }
 
     private Optional<String> sharedDevice(FenceDevice device) {
-        FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(draft.device(device.name()).orElseThrow());
+        FenceTargets targets = FenceTargets.of(device.primitive(), device.description()).storedAs(draft.device(device.name())
+                .orElseThrow());
         if (!targets.isClosed() || duplicate(device).isPresent()) {
             return duplicate(device).map(Element::name).or(() -> Optional.of(device.name()));
         }
@@ -105,7 +107,8 @@ final class PeerFencing {
     }
 
     private Optional<Primitive> duplicate(FenceDevice device) {
-        return copied.topology().fenceDevices().filter(each -> isNew(each.id()) && each.agent().equals(device.primitive().agent())).findFirst();
+        return copied.topology().fenceDevices().filter(each -> isNew(each.id()) && each.agent().equals(device.primitive().agent()))
+                .findFirst();
     }
 
     private Optional<String> bmcDevice(FenceDevice model) {

@@ -57,7 +57,8 @@ public final class PeerNode {
     /// Whether a node is alone on a physical host. Otherwise its duplicate would bring VMs or storage along.
     public static boolean canCopy(Topology topology, Node node) {
         return topology.find(node.machine(), Host.class).isPresent()
-                && topology.elements().stream().noneMatch(each -> each instanceof PhysicalElement && PlaceTree.place(each).equals(node.machine()));
+                && topology.elements().stream().noneMatch(each -> each instanceof PhysicalElement && PlaceTree.place(each).equals(node
+                        .machine()));
     }
 
     /// Returns the edit for the draft's design. The offer shows the new host.
@@ -117,7 +118,8 @@ public final class PeerNode {
         List<ReplicaSet> replicated = ReplicaSet.of(before).stream().toList();
         Fresh fresh = draft.fresh();
         Design design = draft.design();
-        for (Resource old : before.resources().topLevel().filter(each -> !(each instanceof Primitive own && own.isFenceDevice())).toList()) {
+        for (Resource old : before.resources().topLevel().filter(each -> !(each instanceof Primitive own && own.isFenceDevice()))
+                .toList()) {
             Resource resource = facts.resources().find(old.name()).orElseThrow();
             boolean hasReplicas = replicated.stream().anyMatch(set -> before.resources().isIn(set.resource().name(), old));
             boolean isWanted = before.locations().allows(old, peer) && !hasReplicas;

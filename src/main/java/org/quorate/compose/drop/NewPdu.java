@@ -34,7 +34,8 @@ public final class NewPdu {
         // No address follows a host name, so the PDU is then reached by its own name.
         Optional<String> address = known.map(present -> fresh.address(List.of(present)).orElse(name));
         Optional<Port> port = peer.port().map(own -> new Port(own.network(), own.through(), own.address().flatMap(_ -> address)));
-        Pdu pdu = new Pdu(fresh.id(Pdu.class, name), name, peer.rack(), feed.map(PowerFeed::id), address, port, peer.outlets(), peer.amperes());
+        Pdu pdu = new Pdu(fresh.id(Pdu.class, name), name, peer.rack(), feed.map(PowerFeed::id), address, port, peer.outlets(), peer
+                .amperes());
         return Offer.adding("Add PDU " + name, name + " becomes a PDU like " + peer.name(), List.of(pdu))
                 .assuming(address.map(each -> new Assumed("PDU address", "%s for %s".formatted(each, name))).stream().toList());
     }

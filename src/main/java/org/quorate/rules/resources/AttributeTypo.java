@@ -86,7 +86,8 @@ public record AttributeTypo(LocationConstraint constraint, NodeExpression requir
     public Edit correction() {
         return Edit.of("Change %s to %s on %s".formatted(written(), wanted(), node), design -> {
             List<Element> changed = new ArrayList<>();
-            design.topology().named(ClusterNode.class, node).ifPresent(each -> changed.add(each.withAttributes(corrected(each.attributes()))));
+            design.topology().named(ClusterNode.class, node).ifPresent(each -> changed.add(each.withAttributes(corrected(each
+                    .attributes()))));
             design.topology().named(RemoteNodeEntry.class, node)
                     .ifPresent(each -> changed.add(each.withAttributes(corrected(each.attributes()))));
             return Edit.put("", changed).apply(design);
