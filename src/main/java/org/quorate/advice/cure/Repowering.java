@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
@@ -91,6 +92,13 @@ record Repowering(Trouble trouble, List<Equipment> doubled, List<Equipment> move
         }
         Optional<PowerFeed> feed = sources.independentFeed(equipment, trouble.outage()::works);
         return peer.isPresent() && feed.isPresent() ? NewPdu.beside(draft, peer.get(), feed).edit()
-                : NewFeed.unused(draft.design(), draft.facts(), sources.site(equipment)).edit();
+                : NewFeed.unused(draft.design(), draft.facts(), siteOfFeed(draft, sources, equipment)).edit();
+    }
+
+    /// A second feed serves the same site as the first, so that its letter follows.
+    private static Optional<ElementId> siteOfFeed(Draft draft, PowerSources sources, Equipment equipment) {
+        Set<ElementId> origins = sources.origins(equipment);
+        boolean hasNoSite = draft.all(PowerFeed.class).anyMatch(feed -> origins.contains(feed.id()) && feed.site().isEmpty());
+        return hasNoSite ? Optional.empty() : sources.site(equipment);
     }
 }

@@ -88,7 +88,7 @@ final class NewPlace {
     }
 
     PowerFeed newFeed(Optional<ElementId> site) {
-        List<PowerFeed> present = draft.all(PowerFeed.class).filter(feed -> feed.site().isEmpty() || feed.site().equals(site)).toList();
+        List<PowerFeed> present = feeds(site).toList();
         List<String> letters = present.stream().flatMap(feed -> feed.letter().stream()).toList();
         // Feeds without a letter count as the first ones.
         String letter = Stream.iterate('A', c -> (char) (c + 1)).map(String::valueOf).filter(c -> !letters.contains(c))

@@ -112,7 +112,8 @@ class PowerCuresTest {
     void eachSwitchOfAPairKeepsOneSupply() throws IOException {
         String switches = "networks: [{name: lan, purpose: cluster, bonded: true}]\n"
                 + "  switches: [{name: spare, place: rack, networks: [lan], uplinks: [core], supplies: [{source: bar}]}, ";
-        Design after = finished(read("one-feed", "switches: [", switches, "core, place: rack,", "core, place: rack, networks: [lan],", "n1..n3, place: rack,",
+        Design after = finished(read("one-feed", "switches: [", switches, "core, place: rack,",
+                "core, place: rack, networks: [lan],", "n1..n3, place: rack,",
                 "n1..n3, place: rack, ports: [{network: lan, through: core}, {network: lan, through: spare}],", "corosync: {",
                 "corosync: {links: [{number: 0, network: lan}], "));
 
