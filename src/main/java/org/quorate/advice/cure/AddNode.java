@@ -57,7 +57,8 @@ final class AddNode implements StandardDesign {
         }
         Set<ElementId> used = peers.stream().flatMap(peer -> place(peer, trouble.topology()).stream()).collect(Collectors.toSet());
         boolean isInRack = trouble.topology().find(place(peers.getFirst(), trouble.topology()), Rack.class).isPresent();
-        if (isInRack && trouble.topology().all(Rack.class).anyMatch(rack -> !used.contains(rack.id()) && trouble.outage().works(rack.id()))) {
+        if (isInRack && trouble.topology().all(Rack.class).anyMatch(rack -> !used.contains(rack.id()) && trouble.outage().works(rack
+                .id()))) {
             candidates.addFirst(adding(count, peers, true, trouble));
         }
         return candidates;
@@ -83,7 +84,8 @@ final class AddNode implements StandardDesign {
         List<Node> peers = eligible.reversed().stream()
                 .filter(node -> facts.nodes().takesOver(node.name()) && PeerNode.canCopy(trouble.topology(), node)).toList();
         // A resource that can run anywhere lacks the kind of node that has failed.
-        Optional<Node> model = peers.stream().filter(node -> !trouble.outage().works(node)).findFirst().or(() -> peers.stream().findFirst());
+        Optional<Node> model = peers.stream().filter(node -> !trouble.outage().works(node)).findFirst().or(() -> peers.stream()
+                .findFirst());
         return peers.stream().filter(node -> node.kind() == model.orElseThrow().kind()).toList();
     }
 

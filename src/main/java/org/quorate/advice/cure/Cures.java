@@ -24,7 +24,7 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
             case PATH -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondSupply(),
                     new SecondFeed(), new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(),
                     new MonitorPath(), new MoveDependency()), List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(),
-                    new AllowElsewhere(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms()));
+                            new AllowElsewhere(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
             case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(),
@@ -34,18 +34,21 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                     new FenceTogether(), new SecondSupply(), new SecondFeed(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms(),
                     new AddQuorumDevice(), new UseRedundantAddress(), new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(),
                     new AddSiteLink(), new MoveDependency()), List.of());
-            case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(), new SecondFeed(), MoveHost.WITHIN_SITE,
+            case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(),
+                    new SecondFeed(), MoveHost.WITHIN_SITE,
                     new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
                     List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
             case BAN -> only(new RemoveBan());
-            case CAPACITY, STRATEGY -> new Cures(List.of(FINDING, new CorrectAttribute(), new PlaceBySize(), AddCapacity.MEMORY, new AddNode()),
+            case CAPACITY, STRATEGY -> new Cures(List.of(FINDING, new CorrectAttribute(), new PlaceBySize(), AddCapacity.MEMORY,
+                    new AddNode()),
                     List.of(AddCapacity.OTHER));
             case THRESHOLD -> only(new RaiseThreshold());
             case REPLICA -> new Cures(List.of(FINDING, new AddStandby()), List.of());
             case DATA_LOSS -> new Cures(List.of(new ReplicateSynchronously(), new AddStandby()), List.of());
             case RACE -> new Cures(List.of(new DelayFencing(), new AddQuorumDevice()), List.of());
             case TIME -> new Cures(List.of(FINDING, new FenceTogether(), new ShortenMonitor(), new SkipRetries()),
-                    List.of(new MovePowerCord(), new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(), new SecondPath(), new AddSwitch()));
+                    List.of(new MovePowerCord(), new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(),
+                            new SecondPath(), new AddSwitch()));
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
             case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING, new AddNode()));
             case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddNode()));
