@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.RiskTasks;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -34,7 +35,11 @@ final class NextSteps {
         }
         fixes().ifPresent(steps::add);
         if (decisions > 0) {
-            steps.add("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")));
+            // Page 1 may have no room for that table.
+            List<Html> recorded =
+                    RiskTasks.risks(review.design().info()).stream().<Html>map(risk -> Html.of("div", " " + RiskTasks.text(risk))).toList();
+            steps.add(List.of("Decide the %s under Required decisions.".formatted(Count.form(decisions, "risk", decisions + " risks")),
+                    recorded));
         }
         tasks().ifPresent(steps::add);
         corosync().ifPresent(steps::add);

@@ -68,6 +68,6 @@ class OpenTasksTest {
         Path file = Files.writeString(folder.resolve("racks.yaml"), GoalCases.inCloud(Path.of("src/test/resources/cases/verdicts/pair-rack.yaml")));
         assertThat(Answer.typing("1\n", "fix", file.toString(), "DOM-02", "--ask").err()).contains("(unsafe)");
 
-        assertThat(unwrapped(firstPage(file))).containsSubsequence("Required decisions", "Recorded risk", "This unsafe change was applied");
+        assertThat(unwrapped(firstPage(file))).containsSubsequence("Next steps", "Risk: ", "This unsafe change was applied");
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
@@ -13,12 +14,14 @@ import org.quorate.diff.instructions.Delta.Changed;
 import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
+import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Describes the new ways to fence existing nodes, in place of their devices and levels. The fencing of a new node belongs to that node.
 record FencingInstructions(Delta delta) {
 
     private static final String HOST_MAP = "pcmk_host_map";
+    private static final int MOST_NAMES = 4;
 
     List<String> all() {
         Map<String, List<Node>> nodesByMeans = new LinkedHashMap<>();
@@ -98,7 +101,7 @@ record FencingInstructions(Delta delta) {
         if (!hasAllMembers) {
             return Ranges.sorted(named);
         }
-        return "all cluster nodes" + (named.isEmpty() ? "" : " and for " + Ranges.sorted(named));
+        return Names.listed(Stream.concat(Stream.of("all cluster nodes"), named.stream()).toList(), MOST_NAMES);
     }
 
     private List<String> ofOutlets() {

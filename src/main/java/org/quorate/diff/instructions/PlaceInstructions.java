@@ -10,12 +10,15 @@ import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.diff.instructions.Delta.Changed;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.NvSet;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
@@ -141,7 +144,12 @@ record PlaceInstructions(Delta delta) {
     }
 
     private static Optional<Integer> memory(Facts facts, Node node) {
-        Map<String, Integer> offered = Capacity.amounts(facts.nodes().utilization(node.name()));
+        List<NvSet> utilization = switch (facts.topology().find(node.element()).orElse(null)) {
+            case ClusterNode member -> member.utilization();
+            case Primitive connection when connection.isRemoteConnection() -> connection.utilization();
+            case null, default -> List.of();
+        };
+        Map<String, Integer> offered = Capacity.amounts(utilization);
         return MissingCapacity.IN_MEBIBYTES.stream().filter(offered::containsKey).map(offered::get).max(Comparator.naturalOrder());
     }
 
