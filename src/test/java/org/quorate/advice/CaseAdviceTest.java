@@ -56,7 +56,8 @@ class CaseAdviceTest {
 
     @Test
     void aSwitchThatCarriesTheNetworkIsUsedBeforeOneIsBought() throws IOException {
-        assertThat(Advise.first(read("advice/remotes-on-one-switch")).price().purchases()).containsExactly("1 network port", "1 network cable");
+        assertThat(Advise.first(read("advice/remotes-on-one-switch")).price().purchases()).containsExactly("1 network port",
+                "1 network cable");
     }
 
     @Test

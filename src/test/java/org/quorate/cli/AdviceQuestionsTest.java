@@ -67,7 +67,8 @@ class AdviceQuestionsTest {
 
     @Test
     void alikeRacksGetOneLineOneQuestionAndNoUnaskedUnsafeChange(@TempDir Path folder) throws IOException {
-        Path original = Files.writeString(folder.resolve("original.yaml"), GoalCases.inCloud(Path.of("src/test/resources/cases/verdicts/pair-rack.yaml")));
+        Path original = Files.writeString(folder.resolve("original.yaml"), GoalCases.inCloud(Path.of(
+                "src/test/resources/cases/verdicts/pair-rack.yaml")));
         String design = Files.copy(original, folder.resolve("racks.yaml")).toString();
 
         assertThat(Answer.to("check", design).out()).containsOnlyOnce("DOM-02").contains("2 similar findings for rack2 and rack3");

@@ -65,7 +65,8 @@ class OpenTasksTest {
 
     @Test
     void anAppliedUnsafeStepIsARiskOnPageOne(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("racks.yaml"), GoalCases.inCloud(Path.of("src/test/resources/cases/verdicts/pair-rack.yaml")));
+        Path file = Files.writeString(folder.resolve("racks.yaml"), GoalCases.inCloud(Path.of(
+                "src/test/resources/cases/verdicts/pair-rack.yaml")));
         assertThat(Answer.typing("1\n", "fix", file.toString(), "DOM-02", "--ask").err()).contains("(unsafe)");
 
         assertThat(unwrapped(firstPage(file))).containsSubsequence("Next steps", "Risk: ", "This unsafe change was applied");

@@ -80,7 +80,8 @@ record FencingInstructions(Delta delta) {
         FenceDevice first = devices.getFirst();
         String names = Ranges.sorted(devices.stream().map(FenceDevice::name).toList());
         List<Fencing.Step> steps = delta.later().fencing().steps(node.name());
-        List<String> level = steps.stream().map(Fencing.Step::devices).filter(each -> each.contains(first.name())).findFirst().orElseThrow();
+        List<String> level = steps.stream().map(Fencing.Step::devices).filter(each -> each.contains(first.name())).findFirst()
+                .orElseThrow();
         if (level.size() > devices.size()) {
             return Ranges.sorted(level) + " together";
         }

@@ -182,15 +182,15 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     private static Optional<String> pattern(Constraint constraint) {
         return switch (constraint) {
             case OrderConstraint order when order.thenAction().or(order::firstAction).orElse("start").equals("start") ->
-                Optional.of("Start {} after " + order.firstAction().filter("promote"::equals).map(_ -> "the promotion of ").orElse("")
-                        + order.first());
+                    Optional.of("Start {} after " + order.firstAction().filter("promote"::equals).map(_ -> "the promotion of ").orElse("")
+                            + order.first());
             case ColocationConstraint colocation when colocation.score().isPresent() ->
-                Optional.of(isNegative(colocation.score().orElseThrow()) ? "Keep {} apart from " + colocation.with()
-                        : "Colocate {} with " + colocation.with() + colocation.withRole().map(" (%s)"::formatted).orElse(""));
+                    Optional.of(isNegative(colocation.score().orElseThrow()) ? "Keep {} apart from " + colocation.with()
+                            : "Colocate {} with " + colocation.with() + colocation.withRole().map(" (%s)"::formatted).orElse(""));
             case LocationConstraint location when location.resources().size() == 1 -> Optional.of(switch (location.place()) {
                 case LocationConstraint.OnNode(String node, Score score) ->
-                    (isNegative(score) ? "Keep {} off %s (location score %s)" : "Allow {} on %s (location score %s)").formatted(node,
-                            score.text());
+                        (isNegative(score) ? "Keep {} off %s (location score %s)" : "Allow {} on %s (location score %s)").formatted(node,
+                                score.text());
                 case LocationConstraint.ByRules _ -> "Add a location rule for {}";
             });
             default -> Optional.empty();
@@ -234,7 +234,8 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         List<ValueChange> removed = values.stream().filter(value -> value.after().isEmpty()).toList();
         List<String> sentences = new ArrayList<>();
         if (!set.isEmpty()) {
-            sentences.add("Set %s %s".formatted(Names.listed(set.stream().map(RemainingInstructions::assignment).toList(), MOST_VALUES), target));
+            sentences.add("Set %s %s".formatted(Names.listed(set.stream().map(RemainingInstructions::assignment).toList(), MOST_VALUES),
+                    target));
         }
         if (!removed.isEmpty()) {
             sentences.add("Remove %s %s".formatted(optionNames(removed), origin));

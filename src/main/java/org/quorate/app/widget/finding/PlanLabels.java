@@ -44,7 +44,8 @@ public final class PlanLabels {
             if (isNumbered) {
                 labels.add(Labels.wrapped((i + 1) + ". " + proposal.weakness().description()));
             }
-            plan.lines(proposal).stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
+            plan.lines(proposal).stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(
+                    line)));
         }
         return labels;
     }
