@@ -66,7 +66,8 @@ class UnsafeFixTest {
     void aGoalFixStatesItsPriceFirst(@TempDir Path folder) throws IOException {
         String text = GoalCases.inCloud(Path.of("src/test/resources/safety/remote-racks.yaml"));
 
-        assertThat(Answer.typing("\n", "fix", Files.writeString(folder.resolve("racks.yaml"), text).toString(), "GOAL-01", "--ask", "--dry-run").err())
+        assertThat(Answer.typing("\n", "fix", Files.writeString(folder.resolve("racks.yaml"), text).toString(), "GOAL-01",
+                "--ask", "--dry-run").err())
                 .containsSubsequence("Enable watchdog fencing", "(unsafe)", "Unsafe: work1 and work2", "Result", "Your choice");
     }
 }
