@@ -19,7 +19,6 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
-import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Creates SBD disks on arrays, and makes them the last fencing level of some nodes.
