@@ -13,7 +13,6 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
 import org.quorate.text.Count;
-import org.quorate.text.Names;
 
 /// Changes that were simulated to cure a weakness.
 ///

@@ -103,7 +103,7 @@ final class Delta {
     /// Returns `of n1 and n2`, or `of each host and of filer`.
     String ofOwners(List<? extends Element> owners) {
         List<? extends Element> others = owners.stream().filter(each -> !(each instanceof Host)).toList();
-        long hosts = owners.size() - others.size();
+        int hosts = owners.size() - others.size();
         if (hosts < 2 || hosts < after.all(Host.class).count()) {
             return "of " + names(owners);
         }
