@@ -103,7 +103,8 @@ final class PlainScript {
                     grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s""".formatted(xml));
         if (parts(true).stream().anyMatch(Part::addsRemoteNodes)) {
             text.line(INDENTATION + "grep -q 'type=\"remote\"' before.xml ||");
-            text.line(INDENTATION.repeat(2) + "echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2");
+            text.line(INDENTATION.repeat(2)
+                    + "echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2");
         }
         text.line("}");
         ScriptSnippet.functions(text, "pcs/missing-agents.bash");

@@ -30,9 +30,13 @@ record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
     CauseChain of(Resource service, Downtime downtime) {
         String total = "is down for %d s%s".formatted(downtime.seconds(), downtime.addition());
         chain.add(service, total);
-        Optional<String> kept = keptOnRestartingGuest(service);
+        Optional<TimelineStep> longest = longestStep(service, downtime);
+        // A service that moved would also wait for the detection and the fencing.
+        Optional<String> kept =
+                longest.filter(step -> step.kind() != TimelineStep.Kind.FENCING && step.kind() != TimelineStep.Kind.DETECTION)
+                        .flatMap(_ -> keptOnRestartingGuest(service));
         kept.ifPresent(text -> chain.add("Pacemaker", text, Optional.empty()));
-        return longestStep(service, downtime).map(step -> {
+        return longest.map(step -> {
             long seconds = Downtime.toSeconds(step.typical() - step.begin());
             String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
             boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
