@@ -144,8 +144,8 @@ public final class Advisor {
         if (postponed.isEmpty()) {
             return plan;
         }
-        Plan other = inOrder(aim, start, skipped, postponed, _ -> {});
-        return NeedlessSteps.isLeaner(other, plan) ? other : plan;
+        Plan reordered = inOrder(aim, start, skipped, postponed, _ -> {});
+        return NeedlessSteps.isLeaner(reordered, plan) ? reordered : plan;
     }
 
     private Plan inOrder(Aim aim, CheckedDesign start, List<Weakness> skipped, List<Weakness> last, Consumer<Plan> progress) {
@@ -153,6 +153,7 @@ public final class Advisor {
         skipped.forEach(weakness -> settled.addAll(weakness.keys()));
         List<Proposal> proposals = new ArrayList<>();
         CheckedDesign current = start;
+        Set<Object> retried = new HashSet<>();
         List<Weakness> open = aim.weaknesses(current, settled);
         while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
             Weakness next = open.stream().filter(each -> last.stream().noneMatch(each::overlaps)).findFirst().orElse(open.getFirst());
@@ -166,11 +167,25 @@ public final class Advisor {
                 proposals.removeIf(each -> each instanceof NoAdvice && Collections.disjoint(each.weakness().keys(), left));
             }
             open = aim.weaknesses(current, settled);
+            if (open.isEmpty()) {
+                for (Proposal failed : failedBeforeAdvice(proposals)) {
+                    if (retried.addAll(failed.weakness().keys())) {
+                        proposals.remove(failed);
+                        settled.removeAll(failed.weakness().keys());
+                    }
+                }
+                open = aim.weaknesses(current, settled);
+            }
             if (!open.isEmpty()) {
                 progress.accept(new Plan(List.copyOf(proposals), false));
             }
         }
         return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
+    }
+
+    /// Returns the searches that found nothing, but may succeed on the design that later steps have left.
+    private static List<Proposal> failedBeforeAdvice(List<Proposal> proposals) {
+        return proposals.reversed().stream().dropWhile(NoAdvice.class::isInstance).filter(NoAdvice.class::isInstance).toList();
     }
 
     /// A failure that gets worse only until a later step is no price of the plan.

@@ -56,13 +56,14 @@ final class NeedlessSteps {
 
     /// Whether a plan has fewer purchases or changes than another one for the same question, and is no worse in safety or what it leaves
     /// open.
-    static boolean isLeaner(Plan plan, Plan other) {
-        if (plan.advice().isEmpty() || (other.isComplete() && !plan.isComplete()) || (plan.isUnsafe() && !other.isUnsafe())
-                || openCount(plan) > openCount(other)) {
+    static boolean isLeaner(Plan second, Plan first) {
+        if (second.advice().isEmpty() || (first.isComplete() && !second.isComplete()) || (second.isUnsafe() && !first.isUnsafe())
+                || openCount(second) > openCount(first)) {
             return false;
         }
-        long saving = cost(other.advice().getFirst(), other.advice().getLast()) - cost(plan.advice().getFirst(), plan.advice().getLast());
-        return saving > 0 || (saving == 0 && changeCount(plan) < changeCount(other));
+        long saving = cost(first.advice().getFirst(), first.advice().getLast()) - cost(second.advice().getFirst(), second.advice()
+                .getLast());
+        return saving > 0 || (saving == 0 && changeCount(second) < changeCount(first));
     }
 
     private static int openCount(Plan plan) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.GoalCases;
+import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.Design;
 
 /// A plan is judged against the design that it started from.
@@ -14,6 +15,29 @@ class WholePlanTest {
 
     private static Design draft(String name) throws IOException {
         return GoalCases.parsed(Files.readString(Path.of("src/test/resources/cases/drafts", name + ".yaml")));
+    }
+
+    @Test
+    void aDraftWithoutAnyFenceDeviceGetsItsFencing() throws IOException {
+        Plan plan = Advise.goals(draft("vms-without-fencing"));
+
+        assertThat(plan.advice()).isNotEmpty().hasSameSizeAs(plan.proposals());
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+        assertThat(plan.isUnsafe()).isFalse();
+    }
+
+    @Test
+    void aMovedSwitchIsToldItsNewPowerSource() {
+        String design = """
+                quorate: 6
+                topology:
+                  racks: [{name: left}, {name: right}]
+                  feeds: [{name: mains}, {name: ups}]
+                  switches: [{name: core, place: %s, supplies: [{source: %s}]}]
+                """;
+
+        assertThat(Instructions.between(GoalCases.parsed(design.formatted("left", "mains")),
+                GoalCases.parsed(design.formatted("right", "ups"))).all()).containsExactly("Move core to right, powered by ups");
     }
 
     @Test

@@ -52,7 +52,8 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
             case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING, new AddNode()));
             case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddNode()));
-            case FAULT, SETTING, TIMEOUT, TWO_WRITERS, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);
+            case TWO_WRITERS -> new Cures(List.of(FINDING), List.of(new EnableFencing()));
+            case FAULT, SETTING, TIMEOUT, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);
         };
     }
 

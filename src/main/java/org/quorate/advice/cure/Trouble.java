@@ -3,8 +3,10 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -125,9 +127,13 @@ public final class Trouble {
         return Names.of(topology().elements()).of(id);
     }
 
-    /// Returns the nodes that are lost and cannot be fenced, although there is quorum.
+    /// Returns the nodes that are lost and cannot be fenced, although there is quorum. The nodes without any fencing join them, and are
+    /// also returned if the cluster starts nothing for lack of a fence device.
     List<Node> unfenced() {
-        return facts().nodes().all().stream().filter(node -> last().isQuorate() && last().after().stuck().contains(node.name())).toList();
+        Predicate<Node> isStuck = node -> last().isQuorate() && last().after().stuck().contains(node.name());
+        Fencing fencing = facts().fencing();
+        boolean needsFencing = fencing.isEnabled() && (!fencing.hasMeans() || facts().nodes().all().stream().anyMatch(isStuck));
+        return facts().nodes().all().stream().filter(isStuck.or(node -> needsFencing && !fencing.isCovered(node))).toList();
     }
 
     /// Returns the cluster nodes that are up at the end, and the remote and guest nodes that are connected.

@@ -18,6 +18,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.NvSet;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
+import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
@@ -83,12 +84,35 @@ record PlaceInstructions(Delta delta) {
         Sentences moves = new Sentences();
         for (Changed<PhysicalElement> change : delta.changed(PhysicalElement.class)) {
             if (delta.isMoved(change)) {
-                PlaceTree.place(change.now()).ifPresent(place -> moves.add("Move", change.now(), " to " + delta.name(place)));
+                PlaceTree.place(change.now()).ifPresent(place -> moves.add("Move", change.now(),
+                        " to " + delta.name(place) + newConnections(change)));
             }
         }
         sentences.addAll(moves.cover(delta, Delta::names));
         sentences.addAll(ofUpgrades());
         return sentences;
+    }
+
+    /// Names the power sources and switches of moved equipment, if they change. No other sentence does.
+    private String newConnections(Changed<PhysicalElement> change) {
+        if (!(change.old() instanceof Equipment old && change.now() instanceof Equipment now)) {
+            return "";
+        }
+        String power = sources(old).equals(sources(now)) ? "" : poweredBy(now);
+        boolean keepsSwitches = switches(now).isEmpty() || switches(old).equals(switches(now));
+        return power + (keepsSwitches ? "" : ", connected to " + delta.namesOf(switches(now)));
+    }
+
+    private static List<ElementId> sources(Equipment equipment) {
+        return equipment.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
+    }
+
+    private static List<ElementId> switches(Equipment equipment) {
+        return Ports.all(equipment).stream().flatMap(port -> port.through().stream()).distinct().toList();
+    }
+
+    private String poweredBy(Equipment equipment) {
+        return sources(equipment).isEmpty() ? "" : ", powered by " + delta.namesOf(sources(equipment));
     }
 
     private String onMachine(Machine machine) {
@@ -108,8 +132,7 @@ record PlaceInstructions(Delta delta) {
 
     /// Returns ` in rack-1, powered by pdu-1 and pdu-2`.
     private String installed(Equipment equipment) {
-        List<ElementId> sources = equipment.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
-        return delta.in(equipment.place()) + (sources.isEmpty() ? "" : ", powered by " + delta.namesOf(sources));
+        return delta.in(equipment.place()) + poweredBy(equipment);
     }
 
     private List<String> ofUpgrades() {

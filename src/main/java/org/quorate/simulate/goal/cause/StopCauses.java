@@ -62,8 +62,8 @@ record StopCauses(Facts facts, Outcome outcome, ChainBuilder chain) {
             case CAPACITY -> Kind.CAPACITY;
             case COLOCATION, BANNED, NO_NODE, ORDER, GROUP, CIRCLE, DEADLOCK, HELD -> Kind.CONSTRAINT;
             case TARGET_ROLE, UNMANAGED, STOP_ALL, TICKET, LOCKED, KEPT_DOWN -> Kind.SETTING;
-            case REFUSED, UNNOTIFIED, UNNAMED, MISCONFIGURED, NO_FENCING_DEVICE, STARTUP_FENCING, UNFENCING -> Kind.FAULT;
-            case FENCING, UNFENCED -> Kind.FENCING;
+            case REFUSED, UNNOTIFIED, UNNAMED, MISCONFIGURED, STARTUP_FENCING, UNFENCING -> Kind.FAULT;
+            case FENCING, UNFENCED, NO_FENCING_DEVICE -> Kind.FENCING;
             case QUORUM -> Kind.QUORUM;
             case INSTANCES, FAILED, GUEST, PENDING -> Kind.RESOURCE;
         };
