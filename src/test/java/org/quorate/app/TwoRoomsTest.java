@@ -247,7 +247,8 @@ class TwoRoomsTest {
                             "2 " + host.supplies().stream().map(supply -> "fence-" + supply.source().orElseThrow().value()).toList());
         });
         assertThat(design.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
-                .flatMap(lun -> lun.device().stream()))
+                .flatMap(lun -> lun.device().stream())).as("the volumes, apart from an SBD disk that advice adds")
+                .filteredOn(device -> !device.equals("/dev/disk/by-id/san-1-sbd"))
                 .containsExactly("/dev/mapper/lun1", "/dev/mapper/lun2", "/dev/mapper/lun3", "/dev/mapper/lun4");
     }
 

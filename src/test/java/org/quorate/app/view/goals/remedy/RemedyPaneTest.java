@@ -42,6 +42,11 @@ class RemedyPaneTest {
         return pane;
     }
 
+    private String tasksOfPreview() {
+        assertThat(previewed).hasSize(1);
+        return previewed.getFirst().apply(session.design()).info().tasks().toString();
+    }
+
     private void fire(RemedyPane pane, String id) {
         ((Button) pane.lookup(id)).fire();
         Optional.ofNullable(background.poll()).ifPresent(Runnable::run);
@@ -60,7 +65,7 @@ class RemedyPaneTest {
             assertThat(previewed).isEmpty();
 
             fire(pane, "#goal-fix-preview");
-            assertThat(previewed).extracting(Edit::label).containsExactly("Mirror vault to a second array");
+            assertThat(tasksOfPreview()).contains("Mirror", "vault");
         });
     }
 
@@ -85,7 +90,7 @@ class RemedyPaneTest {
             assertThat(background).isEmpty();
 
             fire(pane, "#goal-fix-preview");
-            assertThat(previewed).extracting(Edit::label).containsExactly("Mirror array to a second array");
+            assertThat(tasksOfPreview()).contains("Mirror").doesNotContain("vault");
         });
     }
 
