@@ -11,6 +11,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.diff.instructions.Delta.Changed;
+import org.quorate.fencing.FenceDevices;
 import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
@@ -49,7 +50,7 @@ record FencingInstructions(Delta delta) {
         List<String> sentences = new ArrayList<>();
         nodesByMeans.forEach((means, nodes) -> sentences.add("Fence %s through %s".formatted(names(nodes), means)));
         if (!watched.isEmpty()) {
-            String how = delta.earlier().fencing().isByWatchdog() ? "fence_watchdog" : "diskless SBD";
+            String how = delta.earlier().fencing().isByWatchdog() ? FenceDevices.WATCHDOG_AGENT : "diskless SBD";
             sentences.add("Enable watchdog fencing for %s (%s)".formatted(names(watched), how));
         }
         sentences.addAll(ofOutlets());
