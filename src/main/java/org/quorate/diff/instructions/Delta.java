@@ -71,7 +71,7 @@ final class Delta {
         return later.nodes().all().stream().filter(node -> earlier.nodes().find(node.name()).isEmpty()).toList();
     }
 
-    /// Whether an object is in another place. Its power cords and cables then follow it without an instruction.
+    /// Whether an object is in another place. The instruction for that move also names its new power sources and switches.
     boolean isMoved(Changed<?> change) {
         return !PlaceTree.place(change.old()).equals(PlaceTree.place(change.now()));
     }

@@ -98,13 +98,9 @@ record PlaceInstructions(Delta delta) {
         if (!(change.old() instanceof Equipment old && change.now() instanceof Equipment now)) {
             return "";
         }
-        String power = sources(old).equals(sources(now)) ? "" : poweredBy(now);
+        String power = PowerInstructions.sources(old).equals(PowerInstructions.sources(now)) ? "" : poweredBy(now);
         boolean keepsSwitches = switches(now).isEmpty() || switches(old).equals(switches(now));
         return power + (keepsSwitches ? "" : ", connected to " + delta.namesOf(switches(now)));
-    }
-
-    private static List<ElementId> sources(Equipment equipment) {
-        return equipment.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
     }
 
     private static List<ElementId> switches(Equipment equipment) {
@@ -112,7 +108,8 @@ record PlaceInstructions(Delta delta) {
     }
 
     private String poweredBy(Equipment equipment) {
-        return sources(equipment).isEmpty() ? "" : ", powered by " + delta.namesOf(sources(equipment));
+        List<ElementId> sources = PowerInstructions.sources(equipment);
+        return sources.isEmpty() ? "" : ", powered by " + delta.namesOf(sources);
     }
 
     private String onMachine(Machine machine) {

@@ -91,7 +91,7 @@ record PowerInstructions(Delta delta) {
         return cords;
     }
 
-    private static List<ElementId> sources(Equipment equipment) {
+    static List<ElementId> sources(Equipment equipment) {
         return equipment.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
     }
 
