@@ -12,6 +12,8 @@ import org.quorate.model.Element;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 
 /// Chooses the format version of a design: the lowest one that has all its keys, so that older releases read every design that they can
@@ -22,7 +24,7 @@ final class FormatVersion {
     static final int LEAST = 1;
 
     /// The newest version that is read and written.
-    static final int NEWEST = 6;
+    static final int NEWEST = 7;
 
     /// From this version on a file may leave out what follows from the rest.
     static final int OF_SHORT_FORMS = 2;
@@ -33,6 +35,9 @@ final class FormatVersion {
     private static final int OF_COLD_STARTS = 5;
 
     private static final int OF_SITE_CABLES = 6;
+
+    /// Releases that read up to version 6 find no path to clients through a pair of core switches.
+    private static final int OF_SWITCH_PAIRS = 7;
 
     /// Matches an event for a cable between sites, or for the gateway of a site.
     private static final Pattern SITE_CABLE = Pattern.compile("(?:fail:|return:|cold-start-without:)?(cable:.+/.+|.+/gateway)");
@@ -62,10 +67,17 @@ final class FormatVersion {
     }
 
     private static int ofValues(Design design) {
+        if (hasSwitchPair(design.topology())) {
+            return OF_SWITCH_PAIRS;
+        }
         if (hasSiteCable(design)) {
             return OF_SITE_CABLES;
         }
         return hasColdStart(design) ? OF_COLD_STARTS : hasPathValues(design) ? OF_PATHS : LEAST;
+    }
+
+    private static boolean hasSwitchPair(Topology topology) {
+        return topology.all(Switch.class).anyMatch(device -> SwitchPairs.peer(topology, device).isPresent());
     }
 
     private static boolean hasSiteCable(Design design) {

@@ -89,6 +89,8 @@ class FormatVersionTest {
             5 | goals: [{survive: [host], loseData: false}]
             4 | goals: [{survive: [host], loseData: true}]
             4 | topology: {switches: [{name: a}, {name: b, uplinks: [a]}]}
+            7 | topology: {switches: [{name: a, uplinks: [b]}, {name: b, uplinks: [a]}]}
+            4 | topology: {sites: [{name: x}, {name: y}], switches: [{name: a, place: x, uplinks: [b]}, {name: b, place: y, uplinks: [a]}]}
             4 | scenarios: [{scenario: a, steps: [["unreachable:gateway"]]}]
             4 | scenarios: [{scenario: a, steps: [["return:10.0.0.1"]]}]
             4 | scenarios: [{scenario: a, steps: [["return:fd00::1"]]}]
@@ -124,6 +126,25 @@ class FormatVersionTest {
         assertThat(parsed(raised).design()).isEqualTo(withDisks(old.design(), DISKS));
         assertThat(lowered.version()).isEqualTo(old.version());
         assertThat(lowered.design()).isEqualTo(old.design());
+    }
+
+    @Test
+    void aPairOfSwitchesInAnOlderFileOpensWholeAndMigratesWithTheNextEdit(@TempDir Path folder) throws IOException, UnusableFileException {
+        String old = """
+                quorate: 4
+                topology:
+                  switches:
+                    - {name: a, uplinks: [b]} # the core
+                    - {name: b, uplinks: [a]}
+                  virtualMachines:
+                    - {name: vm1}
+                """;
+        Path file = Files.writeString(folder.resolve("core.yaml"), old);
+        DesignText.Parsed parsed = DesignFile.read(file);
+        DesignFile.write(file, withDisks(parsed.design(), DISKS), parsed.comments());
+
+        assertThat(file).hasContent(old.replace("quorate: 4", "quorate: 7").replace("vm1}", "vm1, disks: [/srv/a.raw]}"));
+        assertThat(folder.resolve("core.yaml.v4.bak")).hasContent(old);
     }
 
     @Test
