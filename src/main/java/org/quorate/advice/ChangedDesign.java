@@ -10,6 +10,7 @@ import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.OwnerDecisions;
 import org.quorate.advice.cure.StandardDesign;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -71,11 +72,16 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
         return new Cost(isUnsafe, all.stream().filter(Change::isWayRound).count(), effort + NeededHardware.weight(unchanged, changed));
     }
 
-    /// Adds a change with one candidate. It joins an earlier change of the same cure, if that has the same effort.
+    /// Adds a change with one candidate, and its consequences. It joins an earlier change of the same cure, if that has the same effort.
     ///
-    /// @return empty if it reverses a decision of the owner or an earlier change, or fails the guard's screening
+    /// @return empty if it is refused, reverses a decision of the owner or an earlier change, or fails the guard's screening
     Optional<ChangedDesign> with(Change next) {
-        Candidate candidate = next.candidates().getFirst();
+        Candidate candidate;
+        try {
+            candidate = next.candidates().getFirst().withConsequences(design);
+        } catch (RefusedEdit _) {
+            return Optional.empty();
+        }
         Design changed = candidate.edit().apply(design);
         Facts after = Facts.of(changed.topology(), Status.ifHealthy(facts.observed()));
         if (changed.equals(design) || isUndoneIn(changed) || !OwnerDecisions.areKept(design, facts, changed, after)
@@ -83,7 +89,8 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
             return Optional.empty();
         }
         List<Change> all = new ArrayList<>(changes);
-        all.add(!all.isEmpty() && continues(all.getLast(), next) ? all.removeLast().with(candidate) : next);
+        all.add(!all.isEmpty() && continues(all.getLast(), next) ? all.removeLast().with(candidate)
+                : new Change(next.cure(), next.isWayRound(), List.of(candidate)));
         return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after)));
     }
 

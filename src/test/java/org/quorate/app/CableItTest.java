@@ -34,7 +34,7 @@ class CableItTest {
             user.pressAndName("Shortcut+O", EIGHT_HOSTS);
             Design before = screen.design();
             user.press("Shortcut+Shift+B");
-            screen.read("Adds 3 switches and 40 cables");
+            screen.read("Adds 3 switches, 40 cables and 1 uplink");
             screen.read("No single switch failure");
             assertFits(screen, "cable");
             assertThat(screen.design()).isEqualTo(before);

@@ -15,9 +15,9 @@ final class AddGateway implements Cure {
         if (trouble.cuts().noneMatch(cut -> cut.route().flow().purpose() == Flow.Purpose.CLIENTS)) {
             return List.of();
         }
-        Installation installation = new Installation(trouble);
+        Places places = new Places(trouble);
         return trouble.topology().all(Site.class).filter(site -> !site.gateway().orElse(false) && trouble.outage().works(site.id()))
-                .filter(site -> installation.hasClusterNodes(Optional.of(site.id()))).map(AddGateway::candidate).toList();
+                .filter(site -> places.hasClusterNodes(Optional.of(site.id()))).map(AddGateway::candidate).toList();
     }
 
     private static Candidate candidate(Site site) {

@@ -15,10 +15,9 @@ import org.quorate.compose.cabling.NewRing;
 import org.quorate.compose.cabling.SpareRings;
 import org.quorate.compose.consequences.NewLinks;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Design;
-import org.quorate.model.Equipment;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
+import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.Switch;
@@ -56,19 +55,22 @@ final class AddLink implements Cure {
     }
 
     private static Candidate overNewRing(NewRing ring, Trouble trouble) {
-        Edit cabling = Edit.of("Add Corosync link %d on a separate network".formatted(ring.link()),
-                design -> withPower(ring.cabled(design, Optional.empty()), design, trouble));
+        EditSequence edits = new EditSequence(trouble);
+        edits.apply(Edit.of("", design -> ring.cabled(design, Optional.empty())));
+        trouble.topology().all(Switch.class).max(Comparator.comparing(each -> each.place().isPresent()))
+                .ifPresent(peer -> installSwitches(edits, peer));
+        Edit cabling = edits.edit("Add Corosync link %d on a separate network".formatted(ring.link()));
         return NewLink.needingAddresses(new Candidate(NewLink.over(ring, cabling), Optional.empty(), Effort.EQUIPMENT), ring);
     }
 
-    /// Gives new switches a location and power, if other switches have them.
-    private static Design withPower(Design cabled, Design before, Trouble trouble) {
-        Optional<Switch> model = before.topology().all(Switch.class).max(Comparator.comparing(each -> each.place().isPresent()));
-        List<Equipment> installed = cabled.topology().all(Switch.class).filter(each -> before.topology().find(each.id()).isEmpty())
-                .map(each -> each.withPlace(each.place().or(() -> model.flatMap(Switch::place)))
-                        .withSupplies(model.map(Switch::supplies).orElse(List.of())))
-                .map(new Installation(trouble)::installedBeside).toList();
-        return Edit.put("", installed).apply(cabled);
+    /// Gives the new switches a location and power, if their peer has them.
+    private static void installSwitches(EditSequence edits, Switch peer) {
+        for (PhysicalElement added : edits.added()) {
+            if (added instanceof Switch device) {
+                peer.place().filter(_ -> device.place().isEmpty()).ifPresent(place -> edits.move(device, place));
+                edits.powerLike(device.id(), peer);
+            }
+        }
     }
 
     /// Whether each node has an address of its own on a network, or the design states no addresses of nodes.

@@ -42,7 +42,7 @@ final class AddNode implements StandardDesign {
     @Override
     public List<Candidate> against(Trouble trouble) {
         List<Node> peers = peers(trouble);
-        boolean lacksPower = trouble.cause().root().kind() != CauseChain.Kind.CAPACITY && !Repowering.withoutPower(trouble).isEmpty();
+        boolean lacksPower = trouble.cause().root().kind() != CauseChain.Kind.CAPACITY && trouble.powerLoss().isPresent();
         if (peers.isEmpty() || lacksPower || trouble.last().after().up().isEmpty()) {
             return List.of();
         }

@@ -34,7 +34,7 @@ final class AddQuorumDevice implements Cure {
         if (!places.isEmpty()) {
             return places.stream().map(place -> adding(trouble, Optional.of(place))).toList();
         }
-        Optional<ElementId> onlySite = new Installation(trouble).clusterSites().stream().findFirst();
+        Optional<ElementId> onlySite = new Places(trouble).clusterSites().stream().findFirst();
         return List.of(adding(trouble, onlySite.map(site -> Destination.existing(site, trouble))));
     }
 
@@ -72,7 +72,7 @@ final class AddQuorumDevice implements Cure {
                 .filter(place -> trouble.outage().works(place.id()) && !hasMembers(place.id(), trouble)).findFirst();
         List<Destination> places = new ArrayList<>();
         drawn.ifPresent(place -> places.add(Destination.existing(place.id(), trouble)));
-        List<ElementId> sites = new Installation(trouble).clusterSites();
+        List<ElementId> sites = new Places(trouble).clusterSites();
         boolean needsSite = sites.size() > 1 || !sites.stream().allMatch(trouble.outage()::works);
         if (needsSite && drawn.filter(Site.class::isInstance).isEmpty()) {
             places.add(Destination.newSite(false, trouble));

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
-import org.quorate.advice.cure.Installation.Installed;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.cabling.NewRing;
 import org.quorate.compose.cabling.SwitchPair;
@@ -25,6 +25,22 @@ import org.quorate.model.edit.Edit;
 /// Adds a second switch beside one that has failed, with bonds across both or with a second Corosync link.
 final class AddSwitch implements StandardDesign {
 
+    /// @param edit adds the switch with its power, but without cables
+    private record SecondSwitch(Switch device, Edit edit) {
+
+        static SecondSwitch of(SwitchLoss loss, List<ElementId> networks, Optional<ElementId> place) {
+            Switch device = SwitchPair.copy(loss.trouble().design(), loss.failed(), networks, place);
+            EditSequence edits = new EditSequence(loss.trouble());
+            edits.apply(Edit.of("", design -> SwitchPair.withSwitch(design, device)));
+            edits.powerLike(device.id(), loss.failed());
+            return new SecondSwitch(device, edits.edit(""));
+        }
+
+        Edit cabled(String label, UnaryOperator<Design> cabling) {
+            return Edit.of(label, design -> cabling.apply(edit.apply(design))).assuming(edit.assumed());
+        }
+    }
+
     @Override
     public List<Candidate> against(Trouble trouble) {
         return SwitchLoss.in(trouble).flatMap(loss -> candidates(loss).stream()).toList();
@@ -32,9 +48,9 @@ final class AddSwitch implements StandardDesign {
 
     private static List<Candidate> candidates(SwitchLoss loss) {
         Trouble trouble = loss.trouble();
-        Installation installation = new Installation(trouble);
-        Optional<ElementId> place = place(loss.failed(), installation);
-        if (!installation.isSameSite(place, loss.failed().place())) {
+        Places places = new Places(trouble);
+        Optional<ElementId> place = place(loss.failed(), places);
+        if (!places.isSameSite(place, loss.failed().place())) {
             return inOtherSite(loss, place).stream().toList();
         }
         List<Candidate> candidates = new ArrayList<>();
@@ -42,18 +58,18 @@ final class AddSwitch implements StandardDesign {
             NewRing.of(trouble.design(), trouble.facts()).ifPresent(ring -> candidates.add(withSecondLink(loss, place, ring)));
         }
         List<ElementId> carried = Stream.concat(loss.bonded().stream(), loss.spareRing().stream()).toList();
-        Installed second = installed(loss, carried, place);
-        String label = "Add a second switch for %s%s".formatted(loss.names(carried), installation.in(place));
-        candidates.add(candidate(loss, Edit.of(label, design -> cabled(loss, second, loss.bonded(), design))));
+        SecondSwitch second = SecondSwitch.of(loss, carried, place);
+        String label = "Add a second switch for %s%s".formatted(loss.names(carried), places.in(place));
+        candidates.add(candidate(loss, second.cabled(label, design -> cabled(loss, second, loss.bonded(), design))));
         return candidates;
     }
 
     /// Prefers another rack of the same site, so that the two switches do not fail with one rack.
-    private static Optional<ElementId> place(Switch failed, Installation installation) {
-        List<ElementId> places = installation.otherPlaces(failed);
-        Optional<ElementId> near = places.stream().filter(other -> installation.isSameSite(Optional.of(other), failed.place())).findFirst();
-        return failed.place().map(own -> near.orElse(installation.trouble().outage().works(own) || places.isEmpty() ? own : places
-                .getFirst()));
+    private static Optional<ElementId> place(Switch failed, Places places) {
+        List<ElementId> others = places.otherPlaces(failed);
+        Optional<ElementId> near = others.stream().filter(other -> places.isSameSite(Optional.of(other), failed.place())).findFirst();
+        return failed.place().map(own -> near.orElse(places.trouble().outage().works(own) || others.isEmpty() ? own
+                : others.getFirst()));
     }
 
     /// Whether Corosync has one link, on a network of its own that only the failed switch carries. Without a network for the clients,
@@ -73,45 +89,38 @@ final class AddSwitch implements StandardDesign {
 
     private static Candidate withSecondLink(SwitchLoss loss, Optional<ElementId> place, NewRing ring) {
         List<ElementId> bonded = loss.all().stream().filter(loss.shared()::contains).toList();
-        Installed second = installed(loss, Stream.concat(Stream.of(ring.network().id()), bonded.stream()).toList(), place);
+        SecondSwitch second = SecondSwitch.of(loss, Stream.concat(Stream.of(ring.network().id()), bonded.stream()).toList(), place);
         String label = "Add a second switch for Corosync link %d%s%s".formatted(ring.link(),
-                bonded.isEmpty() ? "" : ", " + loss.names(bonded), new Installation(loss.trouble()).in(place));
-        Edit cabling = Edit.of(label, design -> ring.cabled(cabled(loss, second, bonded, design), Optional.of(second.equipment().id())));
+                bonded.isEmpty() ? "" : ", " + loss.names(bonded), new Places(loss.trouble()).in(place));
+        Edit cabling =
+                second.cabled(label, design -> ring.cabled(cabled(loss, second, bonded, design), Optional.of(second.device().id())));
         return NewLink.needingAddresses(candidate(loss, NewLink.over(ring, cabling)), ring);
     }
 
-    private static Design cabled(SwitchLoss loss, Installed second, List<ElementId> bonded, Design design) {
-        ElementId id = second.equipment().id();
-        return new SwitchPair(loss.failed().id(), id).withSeparatePdus(loss.sharedWith(id, bonded, added(second, design)));
+    private static Design cabled(SwitchLoss loss, SecondSwitch second, List<ElementId> bonded, Design design) {
+        ElementId id = second.device().id();
+        return new SwitchPair(loss.failed().id(), id).withSeparatePdus(loss.sharedWith(id, bonded, design));
     }
 
     /// The devices of that site use the new switch instead of the failed one. Empty: the site has no such device.
     private static Optional<Candidate> inOtherSite(SwitchLoss loss, Optional<ElementId> place) {
         Trouble trouble = loss.trouble();
-        Installation installation = new Installation(trouble);
-        Optional<ElementId> site = installation.site(place);
+        Places places = new Places(trouble);
+        Optional<ElementId> site = places.site(place);
         List<Port> cables = new ArrayList<>();
-        Predicate<Element> isLocal = device -> installation.site(Optional.of(device.id())).equals(site);
+        Predicate<Element> isLocal = device -> places.site(Optional.of(device.id())).equals(site);
         trouble.facts().topology().all(PhysicalElement.class).filter(isLocal).forEach(device -> cables.addAll(Ports.all(device)));
         List<ElementId> networks = cables.stream().filter(port -> port.through().equals(Optional.of(loss.failed().id()))).map(Port::network)
                 .distinct().toList();
         if (Collections.disjoint(networks, loss.all())) {
             return Optional.empty();
         }
-        Installed second = installed(loss, networks, place);
-        SwitchPair pair = new SwitchPair(loss.failed().id(), second.equipment().id());
-        Edit edit = Edit.of("Add a second switch for %s%s".formatted(loss.names(networks), installation.in(place)),
-                design -> pair.moved(added(second, design), networks, isLocal));
+        SecondSwitch second = SecondSwitch.of(loss, networks, place);
+        SwitchPair pair = new SwitchPair(loss.failed().id(), second.device().id());
+        Edit edit = second.cabled("Add a second switch for %s%s".formatted(loss.names(networks), places.in(place)),
+                design -> pair.moved(design, networks, isLocal));
         return Optional.of(candidate(loss, edit).needing(
-                "Move the cables of the devices beside %s from %s to it.".formatted(second.equipment().name(), loss.failed().name())));
-    }
-
-    private static Installed installed(SwitchLoss loss, List<ElementId> networks, Optional<ElementId> place) {
-        return new Installation(loss.trouble()).installed(SwitchPair.copy(loss.trouble().design(), loss.failed(), networks), place);
-    }
-
-    private static Design added(Installed second, Design design) {
-        return SwitchPair.withSwitch(Edit.put("", second.feeds()).apply(design), (Switch) second.equipment());
+                "Move the cables of the devices beside %s from %s to it.".formatted(second.device().name(), loss.failed().name())));
     }
 
     private static Candidate candidate(SwitchLoss loss, Edit edit) {

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.compose.consequences.Consequences;
+import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -47,6 +49,19 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
 
     static Candidate of(String label, Optional<ElementId> element, Effort effort, UnaryOperator<Design> change) {
         return new Candidate(Edit.of(label, change), element, effort);
+    }
+
+    /// Adds what follows from the edit, as the window does for each of its edits. The assumed values are those for the given design.
+    ///
+    /// @throws RefusedEdit if the window would refuse the edit
+    public Candidate withConsequences(Design design) {
+        Edit known = completed(design);
+        Edit complete = Edit.of(edit.label(), other -> (other.equals(design) ? known : completed(other)).apply(other));
+        return new Candidate(complete.assuming(known.assumed()), element, effort, manualWork, isTotal);
+    }
+
+    private Edit completed(Design design) {
+        return Consequences.added(edit, design, _ -> false, UnaryOperator.identity());
     }
 
     Candidate needing(String sentence) {

@@ -48,7 +48,7 @@ record Destination(ElementId place, Optional<ElementId> site, List<PhysicalEleme
     /// new ones would route the whole cluster through this site.
     private static Destination linked(ElementId place, String phrase, EditSequence edits, Trouble trouble) {
         Optional<ElementId> own = PlaceTree.of(edits.topology()).site(place);
-        List<ElementId> sites = new Installation(trouble).clusterSites();
+        List<ElementId> sites = new Places(trouble).clusterSites();
         boolean showsLinks = trouble.topology().all(SiteLink.class).anyMatch(link -> sites.containsAll(List.of(link.from(), link.to())));
         List<ElementId> unlinked = !showsLinks || own.isEmpty() || sites.contains(own.get()) ? List.of()
                 : sites.stream().filter(other -> !areJoined(own.get(), other, trouble)).toList();

@@ -44,7 +44,7 @@ final class FenceBySbdDisk implements StandardDesign {
         } else if (lacksLevel) {
             candidates.addAll(withOneDisk(trouble));
         }
-        if ((losesDisk || (lacksLevel && holders.isEmpty())) && new Installation(trouble).clusterSites().size() != 2) {
+        if ((losesDisk || (lacksLevel && holders.isEmpty())) && new Places(trouble).clusterSites().size() != 2) {
             withThreeDisks(trouble).ifPresent(candidates::add);
         }
         return candidates;
@@ -59,7 +59,7 @@ final class FenceBySbdDisk implements StandardDesign {
         Optional<Destination> place = AddQuorumDevice.independentPlaces(trouble).stream().findFirst();
         EditSequence edits = new EditSequence(trouble);
         place.ifPresent(each -> edits.apply(Edit.put("", each.added())));
-        Optional<ElementId> site = new Installation(trouble).clusterSites().stream().findFirst();
+        Optional<ElementId> site = new Places(trouble).clusterSites().stream().findFirst();
         candidates.add(candidate(trouble, edits, List.of(new SbdTarget(edits).add(place.map(Destination::place).or(() -> site)))));
         return candidates;
     }
@@ -72,7 +72,7 @@ final class FenceBySbdDisk implements StandardDesign {
 
     private static Optional<Candidate> withThreeDisks(Trouble trouble) {
         EditSequence edits = new EditSequence(trouble);
-        List<ElementId> sites = new Installation(trouble).clusterSites();
+        List<ElementId> sites = new Places(trouble).clusterSites();
         List<ElementId> storages = sites.size() > 1
                 ? sites.stream().limit(SbdDisks.REDUNDANT).map(new SbdDisks(trouble, edits)::inSite).toList()
                 : inThreeRacks(trouble, edits, sites.stream().findFirst());

@@ -30,7 +30,7 @@ final class MirrorStorage implements Cure {
             peers(array, trouble).filter(other -> !lost.contains(other)).limit(MOST_ARRAYS).forEach(
                     other -> candidates.add(mirror(array, other, Edit.of("", design -> design), other.name(), Effort.EQUIPMENT, trouble)));
             if (!PlaceTree.of(trouble.topology()).isInMachine(array)) {
-                places(array, new Installation(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
+                places(array, new Places(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
             }
         }
         return candidates;
@@ -46,16 +46,16 @@ final class MirrorStorage implements Cure {
     }
 
     /// Another site comes first, because a mirror there also survives the smaller failures.
-    private static List<Optional<ElementId>> places(SharedStorage array, Installation installation) {
-        Stream<Optional<ElementId>> others = installation.otherPlaces(array).stream().filter(_ -> array.place().isPresent())
-                .map(Optional::of).sorted(Comparator.comparing(place -> !installation.hasClusterNodes(place)
-                        || installation.isSameSite(place, array.place())));
-        return Stream.concat(others, Stream.of(array.place()).filter(installation.trouble()::works)).toList();
+    private static List<Optional<ElementId>> places(SharedStorage array, Places places) {
+        Stream<Optional<ElementId>> others = places.otherPlaces(array).stream().filter(_ -> array.place().isPresent())
+                .map(Optional::of).sorted(Comparator.comparing(place -> !places.hasClusterNodes(place)
+                        || places.isSameSite(place, array.place())));
+        return Stream.concat(others, Stream.of(array.place()).filter(places.trouble()::works)).toList();
     }
 
     private static Candidate toNewArray(SharedStorage array, Optional<ElementId> place, Trouble trouble) {
         NewArray second = NewArray.like(array, place, trouble);
-        return mirror(array, second.array(), second.edit(), "a second array" + new Installation(trouble).in(place), Effort.MACHINE,
+        return mirror(array, second.array(), second.edit(), "a second array" + new Places(trouble).in(place), Effort.MACHINE,
                 trouble);
     }
 
@@ -69,7 +69,7 @@ final class MirrorStorage implements Cure {
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
                 : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.id())).distinct().toList()));
-        Optional<ElementId> witness = new Installation(trouble).thirdSite(array.place(), second.place());
+        Optional<ElementId> witness = new Places(trouble).thirdSite(array.place(), second.place());
         luns.replaceAll(lun -> lun.mirrors().isEmpty() ? lun : lun.withWitness(lun.witness().or(() -> witness)));
         Edit edit = Edit.of("Mirror %s to %s".formatted(array.name(), target),
                 design -> Changes.element(design, array.id(), SharedStorage.class, own -> own.withLuns(luns))).then(preparation);

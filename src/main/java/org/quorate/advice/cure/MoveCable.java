@@ -37,7 +37,7 @@ final class MoveCable implements Cure {
     }
 
     private static Optional<Candidate> moving(Switch failed, Network network, Trouble trouble) {
-        Optional<Switch> target = new Installation(trouble).switches(network.id(), failed.place()).stream()
+        Optional<Switch> target = new Places(trouble).switches(network.id(), failed.place()).stream()
                 .flatMap(id -> trouble.topology().find(id, Switch.class).stream())
                 .filter(other -> !SwitchPairs.uplinks(trouble.topology(), other).equals(List.of(failed.id()))).findFirst();
         if (target.isEmpty()) {

@@ -45,8 +45,8 @@ final class MoveDependency implements Cure {
             case SharedStorage served when PlaceTree.of(trouble.topology()).isInMachine(served) ->
                     trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
             case Equipment equipment when !trouble.works(equipment.place()) && nodesOn(equipment, trouble) == 0 ->
-                    new Installation(trouble).otherPlaces(equipment).stream()
-                            .filter(place -> new Installation(trouble).isSameSite(Optional.of(place), equipment.place()))
+                    new Places(trouble).otherPlaces(equipment).stream()
+                            .filter(place -> new Places(trouble).isSameSite(Optional.of(place), equipment.place()))
                             .map(place -> toPlace(equipment, place, trouble)).toList();
             default -> List.of();
         };
@@ -62,8 +62,9 @@ final class MoveDependency implements Cure {
     }
 
     private static Candidate toPlace(Equipment equipment, ElementId target, Trouble trouble) {
-        List<Element> moved = new Installation(trouble).installed(equipment, Optional.of(target)).elements();
-        return moving(equipment, trouble.name(target), moved, Effort.MACHINE)
+        EditSequence edits = new EditSequence(trouble);
+        edits.move(equipment, target);
+        return moving(equipment, trouble.name(target), edits.edit(""), Effort.MACHINE)
                 .needing("%s is off during the move.".formatted(equipment.name()));
     }
 
@@ -73,15 +74,18 @@ final class MoveDependency implements Cure {
         List<Candidate> candidates = new ArrayList<>();
         trouble.topology().all(Host.class).filter(host -> trouble.outage().works(host.id()))
                 .min(Comparator.comparingLong(host -> nodesOn(host, trouble))).ifPresent(host -> candidates
-                        .add(moving(guest, host.name(), List.of(placed.apply(Optional.of(host.id()))), Effort.CONFIGURATION)));
+                        .add(moving(guest, host.name(), Edit.put("", placed.apply(Optional.of(host.id()))), Effort.CONFIGURATION)));
         trouble.topology().find(failed, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
-            Equipment host = new Installation(trouble).hostBeside(old, guest.name() + "-host");
-            candidates.add(moving(guest, "a separate host", List.of(host, placed.apply(Optional.of(host.id()))), Effort.MACHINE));
+            EditSequence edits = new EditSequence(trouble);
+            Host host = edits.addHost(guest.name() + "-host", old);
+            edits.apply(Edit.put("", placed.apply(Optional.of(host.id()))));
+            candidates.add(moving(guest, "a separate host", edits.edit(""), Effort.MACHINE));
         });
         return candidates;
     }
 
-    private static Candidate moving(Element element, String target, List<Element> changed, Effort effort) {
-        return new Candidate(Edit.put("Move %s to %s".formatted(element.name(), target), changed), Optional.of(element.id()), effort);
+    private static Candidate moving(Element element, String target, Edit move, Effort effort) {
+        Edit edit = Edit.of("Move %s to %s".formatted(element.name(), target), move.change()).assuming(move.assumed());
+        return new Candidate(edit, Optional.of(element.id()), effort);
     }
 }

@@ -4,21 +4,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
-import org.quorate.compose.Draft;
-import org.quorate.compose.cabling.Replugging;
-import org.quorate.compose.drop.PaletteItem;
-import org.quorate.compose.drop.Relocation;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
-import org.quorate.advice.cure.Candidate.Effort;
 
 /// One of the hosts that died with their rack or site moves into another one, with its power. A host that PDUs fence is not
 /// moved, because its new outlets are unknown.
@@ -68,16 +63,7 @@ enum MoveHost implements Cure {
     private static Candidate moving(Node node, Host host, Destination target, Trouble trouble) {
         EditSequence edits = new EditSequence(trouble);
         edits.apply(Edit.put("", target.added()));
-        Optional<ElementId> place = Optional.of(target.place());
-        if (edits.topology().all(Pdu.class).noneMatch(pdu -> pdu.rack().equals(place))) {
-            host.supplies().stream().flatMap(supply -> trouble.topology().find(supply.source(), Pdu.class).stream()).distinct()
-                    .forEach(_ -> edits.drop(PaletteItem.PDU, place));
-        }
-        Draft before = edits.draft();
-        edits.accept(Relocation.of(before.design(), before.facts(), List.of(host.id()), place).choices().getFirst());
-        Replugging.after(before.topology(), edits.topology()).ifPresent(edits::accept);
-        Host moved = edits.topology().find(host.id(), Host.class).orElseThrow();
-        edits.apply(Edit.put("", new Installation(trouble).cabledInPlace(moved)));
+        edits.move(host, target.place());
         return new Candidate(edits.edit("Move %s to %s".formatted(node.name(), target.phrase())), Optional.of(host.id()), Effort.MACHINE)
                 .needing("Put %s into standby, and shut it down for the move.".formatted(node.name()));
     }

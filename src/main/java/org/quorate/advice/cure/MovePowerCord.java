@@ -2,8 +2,6 @@ package org.quorate.advice.cure;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
@@ -27,27 +25,28 @@ final class MovePowerCord implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> down = Repowering.withoutPower(trouble);
-        if (down.isEmpty()) {
-            return List.of();
-        }
-        PowerSources sources = new PowerSources(trouble.facts());
-        Function<Equipment, Optional<String>> target = each -> sources.independent(each, trouble.outage()::works).map(Element::name);
+        return trouble.powerLoss().map(MovePowerCord::candidates).orElse(List.of());
+    }
+
+    private static List<Candidate> candidates(PowerLoss loss) {
+        Trouble trouble = loss.trouble();
+        List<Equipment> down = loss.down();
+        PowerSources sources = loss.sources();
         List<Candidate> candidates = new ArrayList<>();
         // Every object with all its cords on one feed has the same weakness.
         List<Equipment> several = trouble.topology().all(Equipment.class)
                 .filter(each -> each.supplies().size() > 1 && (down.contains(each) || isOnOneFeed(each, sources)))
-                .filter(each -> target.apply(each).isPresent()).toList();
+                .filter(each -> loss.otherSource(each).isPresent()).toList();
         if (several.stream().anyMatch(down::contains)) {
             String label = "Connect one power supply of %s to %s".formatted(Ranges.of(several.stream().map(Element::name).toList()),
-                    Names.listed(several.stream().flatMap(each -> target.apply(each).stream()).distinct().toList(), NAMED));
+                    Names.listed(several.stream().flatMap(each -> loss.otherSource(each).stream()).distinct().toList(), NAMED));
             candidates.add(new Repowering(trouble, several, List.of()).candidate(label, Effort.RECABLING));
         }
         for (Class<? extends Equipment> kind : List.of(Switch.class, SharedStorage.class, Host.class)) {
             List<Equipment> single = down.stream().filter(kind::isInstance).skip(1)
-                    .filter(each -> each.supplies().size() == 1 && target.apply(each).isPresent()).limit(MOST_OF_A_KIND).toList();
+                    .filter(each -> each.supplies().size() == 1 && loss.otherSource(each).isPresent()).limit(MOST_OF_A_KIND).toList();
             for (Equipment equipment : single) {
-                String label = "Move the power cord of %s to %s".formatted(equipment.name(), target.apply(equipment).orElseThrow());
+                String label = "Move the power cord of %s to %s".formatted(equipment.name(), loss.otherSource(equipment).orElseThrow());
                 candidates.add(new Repowering(trouble, List.of(), List.of(equipment)).candidate(label, Effort.RECABLING));
             }
         }

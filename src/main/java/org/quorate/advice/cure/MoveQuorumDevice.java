@@ -11,7 +11,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
@@ -56,8 +55,10 @@ final class MoveQuorumDevice implements Cure {
         Endpoints endpoints = trouble.facts().endpoints();
         Optional<ElementId> host = endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
         trouble.topology().find(host, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
-            Equipment added = new Installation(trouble).hostBeside(old, NEW_HOST);
-            moves.add(onNewHost("Run %s on a new qnetd host".formatted(device.name()), List.of(added), device, added.name(), added.id()));
+            EditSequence edits = new EditSequence(trouble);
+            Host added = edits.addHost(NEW_HOST, old);
+            edits.apply(onNewHost("", List.of(), device, added.name(), added.id()));
+            moves.add(edits.edit("Run %s on a new qnetd host".formatted(device.name())));
         });
         targets.stream().filter(target -> !isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
         return moves;
@@ -74,12 +75,18 @@ final class MoveQuorumDevice implements Cure {
             case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->
                     changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), target.added(), device,
                             each -> each.withPlace(each.place().map(_ -> host.id())))
-                            .then(Edit.put("", new Installation(trouble).installed(host, place).elements()));
+                            .then(hostMove(host, target, trouble));
             case Site _, Rack _ -> changing("Run the qnetd host %s in %s".formatted(device.name(), target.phrase()), target.added(), device,
                     each -> each.withPlace(place));
             case null, default -> onNewHost("Run %s on a new qnetd host in %s".formatted(device.name(), target.phrase()), target.added(),
                     device, trouble.freeName(NEW_HOST), target.place());
         };
+    }
+
+    private static Edit hostMove(Host host, Destination target, Trouble trouble) {
+        EditSequence edits = new EditSequence(trouble);
+        edits.move(host, target.place());
+        return edits.edit("");
     }
 
     private static boolean isMovable(Host host, Trouble trouble) {

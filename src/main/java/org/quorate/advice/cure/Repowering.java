@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
 import org.quorate.compose.Draft;
 import org.quorate.compose.drop.NewFeed;
 import org.quorate.compose.drop.NewPdu;
@@ -17,7 +15,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
-import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.PowerCords;
@@ -29,19 +26,6 @@ import org.quorate.text.Names;
 /// @param doubled the objects that get a second power supply, unless they have several
 /// @param moved   the objects whose only cord is moved
 record Repowering(Trouble trouble, List<Equipment> doubled, List<Equipment> moved) {
-
-    /// Returns the objects that are down because all their power supplies are.
-    static List<Equipment> withoutPower(Trouble trouble) {
-        return trouble.topology().all(Equipment.class).filter(each -> hasLostPower(each, trouble)).toList();
-    }
-
-    private static boolean hasLostPower(Equipment equipment, Trouble trouble) {
-        List<PowerSupply> supplies = equipment.supplies();
-        return !trouble.outage().works(equipment.id()) && trouble.works(equipment.place()) && !supplies.isEmpty()
-                && IntStream.range(0, supplies.size())
-                        .noneMatch(i -> trouble.works(supplies.get(i).source()) && trouble.outage().works(Part.supply(equipment.id(), i
-                                + 1)));
-    }
 
     Candidate candidate(String label, Candidate.Effort effort) {
         Edit edit = trouble.edit(label, this::in);

@@ -29,11 +29,13 @@ final class SecondFeed implements StandardDesign {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> down = Repowering.withoutPower(trouble);
-        if (down.isEmpty()) {
-            return List.of();
-        }
-        PowerSources sources = new PowerSources(trouble.facts());
+        return trouble.powerLoss().map(SecondFeed::candidates).orElse(List.of());
+    }
+
+    private static List<Candidate> candidates(PowerLoss loss) {
+        Trouble trouble = loss.trouble();
+        List<Equipment> down = loss.down();
+        PowerSources sources = loss.sources();
         Set<Set<ElementId>> feeds = down.stream().map(sources::origins).filter(origins -> origins.size() == 1).collect(Collectors.toSet());
         List<Equipment> dependent = trouble.topology().all(Equipment.class)
                 .filter(each -> feeds.contains(sources.origins(each)) && (down.contains(each) || isUsed(each, trouble))).toList();

@@ -55,7 +55,7 @@ final class SecondPath implements Cure {
     }
 
     private static ElementId otherSwitch(ElementId first, ElementId network, Trouble trouble) {
-        return new Installation(trouble).switches(network, Optional.of(first)).stream().filter(other -> !other.equals(first)).findFirst()
+        return new Places(trouble).switches(network, Optional.of(first)).stream().filter(other -> !other.equals(first)).findFirst()
                 .orElse(first);
     }
 
@@ -71,7 +71,7 @@ final class SecondPath implements Cure {
         Trouble trouble = loss.trouble();
         return trouble.outage().works(other.id()) && !other.id().equals(loss.failed().id())
                 && !SwitchPairs.uplinks(trouble.topology(), other).contains(loss.failed().id())
-                && new Installation(trouble).isSameSite(other.place(), loss.failed().place());
+                && new Places(trouble).isSameSite(other.place(), loss.failed().place());
     }
 
     private static Optional<Candidate> through(Switch other, SwitchLoss loss) {

@@ -21,16 +21,18 @@ final class SecondSupply implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> down = Repowering.withoutPower(trouble);
-        if (down.isEmpty()) {
-            return List.of();
-        }
-        PowerSources sources = new PowerSources(trouble.facts());
+        return trouble.powerLoss().map(SecondSupply::candidates).orElse(List.of());
+    }
+
+    private static List<Candidate> candidates(PowerLoss loss) {
+        Trouble trouble = loss.trouble();
+        List<Equipment> down = loss.down();
+        PowerSources sources = loss.sources();
         List<Candidate> candidates = new ArrayList<>();
         for (Class<? extends Equipment> kind : List.of(Host.class, Switch.class, SharedStorage.class)) {
             Map<Equipment, String> targets = new LinkedHashMap<>();
             for (Equipment equipment : down.stream().filter(kind::isInstance).toList()) {
-                Optional<String> ready = sources.independent(equipment, trouble.outage()::works).map(Element::name);
+                Optional<String> ready = loss.otherSource(equipment);
                 // A cord that only has to be moved needs no purchase.
                 if (ready.isEmpty() || equipment.supplies().size() == 1) {
                     ready.or(() -> sources.independentFeed(equipment, trouble.outage()::works).map(feed -> "a new PDU on " + feed.name()))

@@ -39,6 +39,7 @@ public final class Trouble {
     private final CauseChain cause;
     private final Outage outage;
     private final Lazy<List<CutFlow>> cutFlows = new Lazy<>(this::findCutFlows);
+    private final Lazy<Optional<PowerLoss>> powerLoss = new Lazy<>(() -> PowerLoss.in(this));
 
     /// @param unchanged the design for which advice is sought
     /// @param design    the same after the changes so far
@@ -102,6 +103,10 @@ public final class Trouble {
     /// Returns the cut flows, including those that keep a stopped resource off the remaining nodes.
     Stream<CutFlow> cuts() {
         return cutFlows.get().stream();
+    }
+
+    Optional<PowerLoss> powerLoss() {
+        return powerLoss.get();
     }
 
     /// Returns the objects of a type that cut a flow.

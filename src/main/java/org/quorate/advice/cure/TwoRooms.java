@@ -25,7 +25,7 @@ final class TwoRooms implements StandardDesign {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<ElementId> rooms = new Installation(trouble).clusterSites();
+        List<ElementId> rooms = new Places(trouble).clusterSites();
         boolean separatesRooms = !rooms.stream().allMatch(trouble.outage()::works)
                 || !trouble.topology().all(SiteLink.class).map(SiteLink::id).allMatch(trouble.outage()::works);
         boolean losesDisk = !SbdDisks.holders(trouble.facts()).stream().map(SharedStorage::id).allMatch(trouble.outage()::works);
@@ -76,7 +76,7 @@ final class TwoRooms implements StandardDesign {
             edits = new EditSequence(trouble);
             edits.apply(Edit.put("", third.added()));
             Optional<QuorumDevice> device = trouble.topology().quorumDevice();
-            Optional<ElementId> site = new Installation(trouble).site(device.flatMap(trouble.facts().endpoints()::place));
+            Optional<ElementId> site = new Places(trouble).site(device.flatMap(trouble.facts().endpoints()::place));
             if (device.isEmpty() && AddQuorumDevice.fits(trouble)) {
                 add("add a quorum device", AddQuorumDevice.edit(trouble, Optional.of(third)), List.of(AddQuorumDevice.INDEPENDENT));
             } else if (site.filter(rooms::contains).isPresent()) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
@@ -70,13 +71,16 @@ final class CableLayer {
         devices.hosts().forEach(host -> cableBmc(draft.get(host.id(), Host.class)));
         devices.pdus().forEach(this::cablePdu);
         connections.assign(wanted);
+        PairLinks.add(draft, devices::isFibreChannel);
         List<String> added = draft.added(Switch.class).stream().map(Switch::name).toList();
         int uplinks = uplinks(draft.all(Switch.class).stream()) - uplinks(draft.original().all(Switch.class));
         return new CablingResult(rings.appliedTo(draft.result()), added, cables, uplinks, notes(added));
     }
 
+    /// Two switches that list each other share one cable.
     private static int uplinks(Stream<Switch> all) {
-        return all.mapToInt(device -> device.uplinks().size()).sum();
+        return (int) all.flatMap(device -> device.uplinks().stream().map(other -> Set.copyOf(List.of(device.id(), other)))).distinct()
+                .count();
     }
 
     /// No network is created without a cable.

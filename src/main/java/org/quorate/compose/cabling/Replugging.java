@@ -10,6 +10,7 @@ import org.quorate.compose.Offer;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
@@ -18,7 +19,8 @@ import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Plugs hosts into the PDUs of their rack, after a host has come into a rack or a PDU to its hosts. The new outlets stay unknown.
+/// Plugs equipment into the PDUs and switches of its rack, after it has come into a rack or a PDU has come to it. The new outlets stay
+/// unknown.
 public final class Replugging {
 
     private static final int SUPPLIES = 2;
@@ -28,7 +30,7 @@ public final class Replugging {
 
     /// What to offer after a change: its sentence says what is so now, and its edit's label what would be done.
     public static Optional<Offer> after(Topology before, Topology now) {
-        return Stream.of(SiteCables.after(before, now), power(before, now)).flatMap(Optional::stream)
+        return Stream.of(SiteCables.after(before, now), RackCables.after(before, now), power(before, now)).flatMap(Optional::stream)
                 .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
                         Edit.of("Reconnect", one.edit().then(other.edit())::apply),
                         Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
@@ -36,40 +38,41 @@ public final class Replugging {
 
     private static Optional<Offer> power(Topology before, Topology now) {
         List<Pdu> all = now.all(Pdu.class).toList();
-        List<Host> hosts = now.all(Host.class).filter(host -> units(all, host).stream().anyMatch(pdu -> isNew(before, host, pdu)))
-                .filter(host -> !plugged(all, host).equals(host.supplies())).toList();
-        if (hosts.isEmpty()) {
+        List<Equipment> devices = now.all(Equipment.class)
+                .filter(each -> units(all, each).stream().anyMatch(pdu -> isNew(before, each, pdu)))
+                .filter(each -> !plugged(all, each).equals(each.supplies())).toList();
+        if (devices.isEmpty()) {
             return Optional.empty();
         }
-        List<ElementId> ids = hosts.stream().map(Host::id).toList();
+        List<ElementId> ids = devices.stream().map(Equipment::id).toList();
         List<Pdu> taken = all.stream()
-                .filter(pdu -> hosts.stream().anyMatch(host -> draws(plugged(all, host), pdu) && !draws(host.supplies(), pdu))).toList();
+                .filter(pdu -> devices.stream().anyMatch(each -> draws(plugged(all, each), pdu) && !draws(each.supplies(), pdu))).toList();
         List<Pdu> left = all.stream()
-                .filter(pdu -> hosts.stream().anyMatch(host -> !draws(plugged(all, host), pdu) && draws(host.supplies(), pdu))).toList();
-        boolean oneRack = hosts.stream().map(Host::place).distinct().count() == 1;
+                .filter(pdu -> devices.stream().anyMatch(each -> !draws(plugged(all, each), pdu) && draws(each.supplies(), pdu))).toList();
+        boolean oneRack = devices.stream().map(Equipment::place).distinct().count() == 1;
         String wanted = !oneRack ? "the PDUs of their racks" : taken.isEmpty() ? "the PDUs of this rack" : names(taken);
-        boolean allLeave = hosts.stream().allMatch(host -> left.stream().anyMatch(pdu -> draws(host.supplies(), pdu)));
-        String state = oneRack && allLeave ? " still " + Count.form(hosts.size(), "draws", "draw") + " power from " + names(left)
-                : Count.form(hosts.size(), " is", " are") + " not connected to " + wanted;
+        boolean allLeave = devices.stream().allMatch(each -> left.stream().anyMatch(pdu -> draws(each.supplies(), pdu)));
+        String state = oneRack && allLeave ? " still " + Count.form(devices.size(), "draws", "draw") + " power from " + names(left)
+                : Count.form(devices.size(), " is", " are") + " not connected to " + wanted;
         Edit edit = ids.stream().map(id -> Edit.of("", design -> replugged(design, id)))
                 .reduce(Edit.of("Connect to " + wanted, design -> design), Edit::then);
-        return Optional.of(new Offer(names(hosts) + state, edit, ids));
+        return Optional.of(new Offer(names(devices) + state, edit, ids));
     }
 
-    private static boolean isNew(Topology before, Host host, Pdu pdu) {
-        return before.find(host.id(), Host.class).filter(was -> was.place().equals(host.place())).isEmpty()
+    private static boolean isNew(Topology before, Equipment equipment, Pdu pdu) {
+        return before.find(equipment.id(), Equipment.class).filter(was -> was.place().equals(equipment.place())).isEmpty()
                 || before.find(pdu.id(), Pdu.class).filter(was -> was.rack().equals(pdu.rack())).isEmpty();
     }
 
-    private static List<Pdu> units(List<Pdu> all, Host host) {
-        return all.stream().filter(pdu -> pdu.rack().isPresent() && pdu.rack().equals(host.place())).toList();
+    private static List<Pdu> units(List<Pdu> all, Equipment equipment) {
+        return all.stream().filter(pdu -> pdu.rack().isPresent() && pdu.rack().equals(equipment.place())).toList();
     }
 
     /// Supplies that hang on nothing or on another rack go to the least used PDU, of those to one on the feed that they had.
-    public static List<PowerSupply> plugged(List<Pdu> all, Host host) {
-        List<Pdu> units = units(all, host);
-        List<PowerSupply> supplies = new ArrayList<>(host.supplies());
-        while (supplies.size() < Math.min(SUPPLIES, units.size())) {
+    public static List<PowerSupply> plugged(List<Pdu> all, Equipment equipment) {
+        List<Pdu> units = units(all, equipment);
+        List<PowerSupply> supplies = new ArrayList<>(equipment.supplies());
+        while (equipment instanceof Host && supplies.size() < Math.min(SUPPLIES, units.size())) {
             supplies.add(new PowerSupply(Optional.empty(), Optional.empty()));
         }
         for (int i = 0; i < supplies.size(); i++) {
@@ -92,14 +95,14 @@ public final class Replugging {
     }
 
     private static Design replugged(Design design, ElementId id) {
-        return design.topology().find(id, Host.class).map(host -> {
-            List<PowerSupply> supplies = plugged(design.topology().all(Pdu.class).toList(), host);
-            Design plugged = Edit.put("", host.withSupplies(supplies)).apply(design);
+        return design.topology().find(id, Equipment.class).map(equipment -> {
+            List<PowerSupply> supplies = plugged(design.topology().all(Pdu.class).toList(), equipment);
+            Design plugged = Edit.put("", equipment.withSupplies(supplies)).apply(design);
             return Facts.of(design.topology()).nodes().on(id).map(node -> {
                 Rewiring rewiring = new Rewiring(node);
-                for (int i = 0; i < host.supplies().size(); i++) {
+                for (int i = 0; i < equipment.supplies().size(); i++) {
                     Optional<ElementId> now = supplies.get(i).source();
-                    host.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old)))
+                    equipment.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old)))
                             .ifPresent(old -> rewiring.replace(old, now));
                 }
                 return rewiring.in(plugged);

@@ -106,7 +106,7 @@ public final class SiteCables {
     /// Of the switches of its network the one at the same position. In a site without one, the cable does lead to the other site.
     private Port port(Port port, ElementId site) {
         return now.find(port.through(), Switch.class).filter(old -> isElsewhere(old, site)).flatMap(old -> {
-            List<Switch> all = now.all(Switch.class).filter(each -> each.networks().contains(port.network())).toList();
+            List<Switch> all = now.all(Switch.class).filter(each -> each.carries(port.network())).toList();
             return counterpart(all, old, site).or(() -> in(all, Optional.of(site)).stream().findFirst())
                     .map(own -> new Port(port.network(), Optional.of(replace(old, own)), port.address()));
         }).orElse(port);

@@ -19,19 +19,17 @@ import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.SwitchPairs;
-import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
 /// Shares the cables of one switch with a second one, as in [CablePattern#TWO_SWITCHES]. Unlike the cabling dialog, it connects no device
 /// to a network that the device is not on.
 public record SwitchPair(ElementId first, ElementId second) {
 
-    /// Returns a copy of a switch for some of its networks. It has the next name of the row, and the same location, power and uplinks.
-    public static Switch copy(Design design, Switch original, List<ElementId> networks) {
+    /// Returns a copy of a switch for some of its networks. It has the next name of the row, the same uplinks, and no power yet.
+    public static Switch copy(Design design, Switch original, List<ElementId> networks, Optional<ElementId> place) {
         Fresh fresh = new Fresh(design, Design.EMPTY);
         String name = fresh.next(original.name());
-        return new Switch(fresh.id(Switch.class, name), name, original.place(), networks, original.supplies(),
-                SwitchPairs.uplinks(design.topology(), original));
+        return new Switch(fresh.id(Switch.class, name), name, place, networks, List.of(), SwitchPairs.uplinks(design.topology(), original));
     }
 
     /// Adds a switch. The design first states the cables that followed from there being only one switch for them.
@@ -57,7 +55,6 @@ public record SwitchPair(ElementId first, ElementId second) {
     /// @param works whether a switch is independent of the first one
     public Design bonded(Design design, List<ElementId> networks, Predicate<ElementId> works) {
         return changed(design, draft -> {
-            boolean wereBonded = hasEthernetBond(draft);
             for (ElementId network : networks) {
                 draft.carry(second, network);
                 for (PhysicalElement device : draft.all(PhysicalElement.class)) {
@@ -69,9 +66,7 @@ public record SwitchPair(ElementId first, ElementId second) {
                 draft.markBonded(network);
             }
             addUplinksFromBelow(draft, networks);
-            if (!wereBonded && hasEthernetBond(draft)) {
-                join(draft);
-            }
+            PairLinks.add(draft, network -> CabledDevices.isFibreChannel(draft.original(), network));
         });
     }
 
@@ -96,28 +91,6 @@ public record SwitchPair(ElementId first, ElementId second) {
                     && networks.stream().anyMatch(below::carries)) {
                 draft.put(Uplinks.with(below, second));
             }
-        }
-    }
-
-    private boolean hasEthernetBond(CablingDraft draft) {
-        List<PhysicalElement> devices = draft.all(PhysicalElement.class);
-        return draft.all(Network.class).stream().filter(network -> !CabledDevices.isFibreChannel(draft.original(), network))
-                .anyMatch(network -> devices.stream().anyMatch(device -> spansBoth(device, network)));
-    }
-
-    private boolean spansBoth(Element device, Network network) {
-        return CablingDraft.switchesOn(device, network.id()).containsAll(List.of(first, second));
-    }
-
-    /// A bond that fails over must still reach the devices on the other switch. Switches with uplinks are joined through these.
-    private void join(CablingDraft draft) {
-        Switch one = draft.get(first, Switch.class);
-        Switch other = draft.get(second, Switch.class);
-        Topology topology = draft.original();
-        if (SwitchPairs.uplinksInSite(topology, one).isEmpty() && SwitchPairs.uplinksInSite(topology, other).isEmpty()
-                && !SwitchPairs.areApart(topology, one, other)) {
-            draft.put(Uplinks.with(one, second));
-            draft.put(Uplinks.with(other, first));
         }
     }
 

@@ -14,6 +14,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
+import org.quorate.compose.cabling.RackCables;
 import org.quorate.compose.cabling.Replugging;
 import org.quorate.compose.cabling.SiteCables;
 import org.quorate.model.ConstraintNames;
@@ -25,9 +26,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
 import org.quorate.model.Pdu;
-import org.quorate.model.Port;
 import org.quorate.model.Rack;
-import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
@@ -85,20 +84,10 @@ final class Spreading {
     }
 
     /// The outlets stay unknown.
-    private Host inRack(Host host, ElementId rack) {
+    private Element inRack(Host host, ElementId rack) {
         Host placed = host.withPlace(Optional.of(rack));
-        return placed.withSupplies(Replugging.plugged(original.all(Pdu.class).toList(), placed))
-                .withPorts(host.ports().stream().map(port -> inRack(port, host.place(), rack)).toList())
-                .withController(host.controller()
-                        .map(bmc -> bmc.withPort(bmc.port().map(port -> inRack(port, host.place(), rack)))));
-    }
-
-    /// Replaces a switch of the old rack by one of the new rack, if that rack has one for the network.
-    private Port inRack(Port port, Optional<ElementId> old, ElementId rack) {
-        return original.find(port.through(), Switch.class).filter(present -> present.place().equals(old))
-                .flatMap(_ -> original.all(Switch.class)
-                        .filter(other -> other.place().equals(Optional.of(rack)) && other.networks().contains(port.network())).findFirst())
-                .map(other -> new Port(port.network(), Optional.of(other.id()), port.address())).orElse(port);
+        Host plugged = placed.withSupplies(Replugging.plugged(original.all(Pdu.class).toList(), placed));
+        return RackCables.followed(plugged, host.place(), original);
     }
 
     private List<Element> locations(List<Element> copies, Design copied) {

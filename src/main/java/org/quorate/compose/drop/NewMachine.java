@@ -65,6 +65,15 @@ public final class NewMachine {
                 newHost(name, place, MachineRole.OUTSIDE, List.of())));
     }
 
+    /// Returns a host outside the cluster, in the place and on the networks of another host.
+    public static Offer beside(Draft draft, Host peer, String wantedName) {
+        NewMachine machines = new NewMachine(draft);
+        String name = machines.fresh.wanted(wantedName);
+        Host host = machines.newHost(name, peer.place().flatMap(draft.topology()::find), MachineRole.OUTSIDE, List.of());
+        return adding("Add host " + name, name + " becomes a host beside " + peer.name(),
+                host.withPorts(PeerPorts.of(peer, host, draft.topology())));
+    }
+
     Verdict clusterNode(Optional<Element> onto) {
         if (onto.isPresent() && onto.get() instanceof Machine machine) {
             return spare(machine, MachineRole.MEMBER).orElseGet(() -> Verdict.of(named(Offer.adding("Use " + machine.name() + " as cluster node",

@@ -25,6 +25,8 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 
 class CablingSetupTest {
@@ -74,6 +76,16 @@ class CablingSetupTest {
                 .containsExactly("ring0", "ring1");
         assertThat(topology.all(Network.class).filter(Network::bonded)).extracting(Network::name).containsExactly("clients");
         assertThat(failures(result)).isEqualTo(new SwitchFailures(List.of(), List.of(), true));
+    }
+
+    @Test
+    void linksTheTwoSwitchesOfABondButNotThoseOfTwoRings() throws Exception {
+        CablingResult bonded = cabled(eightHosts(), row -> row);
+        Topology topology = bonded.design().topology();
+
+        assertThat(SwitchPairs.peer(topology, topology.named(Switch.class, "sw-1").orElseThrow())).contains(ElementId.of("sw-2"));
+        assertThat(bonded.summary()).isEqualTo("Adds 3 switches, 40 cables and 1 uplink.");
+        assertThat(cabled(eightHosts(), row -> row.withWanted(row.link().isPresent())).uplinks()).isZero();
     }
 
     @Test

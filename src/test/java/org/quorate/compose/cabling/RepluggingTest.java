@@ -18,11 +18,14 @@ import org.quorate.compose.fencing.FencingTable;
 import org.quorate.compose.fencing.MissingFencingValues;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.compose.table.Table;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Edit;
 
 class RepluggingTest {
@@ -50,6 +53,36 @@ class RepluggingTest {
                 .contains("node2:1;remote2:2;node1:3");
         assertThat(Room.get(plugged, FencingLevel.class, "fl-node1-2").devices()).containsExactly("fence-pdu-b1", "fence-pdu-b2");
         assertThat(Replugging.after(design.topology(), plugged.topology())).isEmpty();
+    }
+
+    private static Design twoRacks(String ports) throws UnusableFileException {
+        return DesignText.parse("racks.yaml", """
+                quorate: 6
+                topology:
+                  racks: [{name: a}, {name: b}]
+                  pdus: [{name: pdu-a, rack: a}, {name: pdu-b1, rack: b}, {name: pdu-b2, rack: b}]
+                  networks: [{name: lan, purpose: service}]
+                  switches: [{name: sw-a, place: a}, {name: sw-b, place: b}]
+                  storage: [{name: san, place: a, supplies: [{source: pdu-a}], ports: [%s]}]
+                """.formatted(ports)).design();
+    }
+
+    private static SharedStorage arrayInOtherRack(Design before) {
+        Design moved = moved(before, "san", "b");
+        return Room.get(Replugging.after(before.topology(), moved.topology()).orElseThrow().edit().apply(moved), SharedStorage.class, "san");
+    }
+
+    @Test
+    void aMovedArrayUsesThePduAndTheSwitchOfItsNewRack() throws UnusableFileException {
+        SharedStorage array = arrayInOtherRack(twoRacks("{network: lan, through: sw-a}"));
+        assertThat(array.supplies()).containsExactly(new PowerSupply(Optional.of(Room.id("pdu-b1")), Optional.empty()));
+        assertThat(array.ports()).extracting(port -> port.through().orElseThrow().value()).containsExactly("sw-b");
+    }
+
+    @Test
+    void aBondAcrossBothRacksKeepsItsTwoSwitches() throws UnusableFileException {
+        SharedStorage array = arrayInOtherRack(twoRacks("{network: lan, through: sw-a}, {network: lan, through: sw-b}"));
+        assertThat(array.ports()).extracting(port -> port.through().orElseThrow().value()).containsExactly("sw-a", "sw-b");
     }
 
     @Test
