@@ -45,14 +45,14 @@ class SuggestionLawTest {
     private static final Pattern NAME = Pattern.compile("(?=[\\w.:-]*[a-z])(?=\\w[\\w.:-]*[\\d_-])\\w[\\w.:=-]*\\w");
     private static final Checker CHECKER = new Checker(Rules.standard());
 
-    @Property(tries = 8, seed = "7", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 25, seed = "7", shrinking = ShrinkingMode.OFF)
     void aSuggestionKeepsWhatItPromises(@ForAll long seed) throws UnusableFileException {
         Random random = new Random(seed);
         List<String> small = List.of("two-node-qdevice", "three-node-remotes-guests", "stretched-two-site");
         check(design(small.get(random.nextInt(small.size())), random), random);
     }
 
-    @Property(tries = 120, seed = "3890912057916843277", shrinking = ShrinkingMode.OFF)
+    @Property(tries = 300, seed = "3890912057916843277", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItIsForEverySample(@ForAll long seed) throws UnusableFileException {
         if (!ProofSize.CURRENT.includes(seed)) {
@@ -68,7 +68,7 @@ class SuggestionLawTest {
         for (int i = random.nextInt(7); i > 0; i--) {
             design = Edit.remove("", List.of(spare.get(random.nextInt(spare.size())).id())).apply(design);
         }
-        return again(design.withGoals(List.of()));
+        return again(design);
     }
 
     /// the same as other objects, in the order of a design file
@@ -99,13 +99,26 @@ class SuggestionLawTest {
                 .containsExactlyElementsOf(found.stream().map(Advice::text).toList());
         for (Advice advice : found) {
             Design changed = again(advice.edit().apply(before));
-            List<StepSymptom> left = StepSymptom.in(WhatIf.of(Facts.of(advice.edit().apply(before).topology())), instants);
+            Facts facts = Facts.of(advice.edit().apply(before).topology());
+            List<StepSymptom> left = StepSymptom.in(WhatIf.of(facts), instants);
 
             assertThat(errors(before)).as("%s: %s", instants, advice.text()).containsAll(errors(changed));
             assertThat(left).as("%s: %s", instants, advice.text()).noneMatch(advice.weakness().keys()::contains);
+            assertThat(advice.weakness().symptoms()).as("%s: %s", instants, advice.text()).isNotEmpty()
+                    .allMatch(symptom -> symptom.replay(facts).isEmpty());
             speaksOfWhatExists(advice, before, changed);
             before = advice.edit().apply(before);
         }
+        addsNoHarm(design, before, instants);
+    }
+
+    /// Nodes that cannot be fenced are no added harm in a step that had no quorum.
+    private static void addsNoHarm(Design design, Design advised, List<List<Event>> instants) {
+        List<StepSymptom> known = StepSymptom.in(WhatIf.of(Facts.of(design.topology())), instants);
+        Predicate<StepSymptom> hadNoQuorum = added -> added.kind() == StepSymptom.Kind.UNFENCED
+                && known.contains(new StepSymptom(added.instants(), StepSymptom.Kind.NO_QUORUM, ""));
+        assertThat(StepSymptom.in(WhatIf.of(Facts.of(advised.topology())), instants)).as("the harm after %s", instants)
+                .allMatch(hadNoQuorum.or(known::contains));
     }
 
     private static Set<String> errors(Design design) {
