@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.InvalidationListener;
@@ -50,12 +51,19 @@ public final class WindowDialogs implements Dialogs {
 
     private final Stage owner;
     private final Themes themes;
+    private final Function<FileChooser, Optional<File>> saveDialog;
     /// Choosers open here while the design has no folder.
     private Optional<Path> lastSavedIn = Optional.empty();
 
     public WindowDialogs(Stage owner, Themes themes) {
+        this(owner, themes, chooser -> Optional.ofNullable(chooser.showSaveDialog(owner)));
+    }
+
+    /// @param saveDialog shows the operating system's dialog, and returns the chosen file
+    WindowDialogs(Stage owner, Themes themes, Function<FileChooser, Optional<File>> saveDialog) {
         this.owner = owner;
         this.themes = themes;
+        this.saveDialog = saveDialog;
     }
 
     @Override
@@ -189,7 +197,7 @@ public final class WindowDialogs implements Dialogs {
     public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
         FileChooser chooser = chooser(title, kinds, folder);
         chooser.setInitialFileName(name);
-        Optional<Path> file = Optional.ofNullable(chooser.showSaveDialog(owner)).map(File::toPath);
+        Optional<Path> file = saveDialog.apply(chooser).map(File::toPath);
         lastSavedIn = file.map(Path::getParent).or(() -> lastSavedIn);
         return file;
     }

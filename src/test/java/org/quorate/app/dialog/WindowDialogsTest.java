@@ -2,7 +2,9 @@ package org.quorate.app.dialog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
@@ -18,6 +21,7 @@ import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
+import javafx.stage.FileChooser;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -71,6 +75,24 @@ class WindowDialogsTest {
                 answered(question, () -> assertThat(window.labels("#dialog .label")).contains("Save?", "It is not saved."), KeyCode.ENTER))
                 .isEqualTo("Save");
         assertThat(answered(question, () -> {}, KeyCode.ESCAPE)).isEqualTo("Cancel");
+    }
+
+    @Test
+    void aChooserOpensInTheLastFolderUnlessTheDesignHasOne(@TempDir Path last, @TempDir Path own) {
+        List<Optional<File>> opened = new ArrayList<>();
+        Function<FileChooser, Optional<File>> answersOnce = chooser -> {
+            opened.add(Optional.ofNullable(chooser.getInitialDirectory()));
+            return Optional.of(last.resolve("shop.yaml").toFile()).filter(_ -> opened.size() == 1);
+        };
+        List<Optional<Path>> folders = List.of(Optional.empty(), Optional.empty(), Optional.of(own), Optional.empty());
+
+        Frames.after(() -> {
+            Dialogs saving = new WindowDialogs(window.stage(), new Themes(Theme.LIGHT), answersOnce);
+            folders.forEach(folder -> saving.saveFile("Save", "shop.yaml", List.of(), folder));
+        });
+
+        assertThat(opened).containsExactly(Optional.empty(), Optional.of(last.toFile()), Optional.of(own.toFile()),
+                Optional.of(last.toFile()));
     }
 
     @Test

@@ -383,9 +383,8 @@ class ProblemsPanelTest {
         review(window);
         assertThat(window.labels("#unjudged .label")).contains("11 rules skipped");
         Frames.after(() -> assertThat(CutText.in(window.lookup("#unjudged").query())).isEmpty());
-        String reasons = window.labels("#unjudged-reasons").getFirst();
+        assertThat(window.labels("#unjudged-reasons").getFirst()).startsWith(reason(window, "FEN-24"));
         window.fire("#tell");
-        assertThat(window.labels(".telling .label")).anyMatch(reasons::startsWith);
         assertThat(window.labels(".telling .label")).contains(reason(window, "FEN-24"), "FEN-24, FEN-25");
         Hyperlink hosts = window.lookup(".telling .hyperlink").queryAllAs(Hyperlink.class).stream()
                 .filter(link -> link.getText().equals("Edit hosts")).findFirst().orElseThrow();
