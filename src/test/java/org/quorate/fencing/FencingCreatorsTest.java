@@ -57,7 +57,8 @@ class FencingCreatorsTest {
         assertThat(Setups.levels(byDialog, "node2")).containsExactly("1 fence-node2", "2 watchdog");
         assertThat(byDialog.topology().cluster().sbd().orElseThrow().options()).containsEntry("SBD_DELAY_START", "yes");
         Design byAdvice = Advise.finding(design, "DOM-02").edit().orElseThrow().apply(design);
-        assertThat(byAdvice.info().listedTasks()).as("the open work, which only advice saves").anyMatch(task -> task.text().contains("watchdog"));
+        assertThat(byAdvice.info().listedTasks()).as("the open work, which only advice saves").anyMatch(task -> task.text().contains(
+                "watchdog"));
         assertThat(byAdvice).isEqualTo(byDialog.withInfo(byDialog.info().withTasks(byAdvice.info().listedTasks())));
     }
 

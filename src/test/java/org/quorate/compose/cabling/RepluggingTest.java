@@ -69,7 +69,8 @@ class RepluggingTest {
 
     private static SharedStorage arrayInOtherRack(Design before) {
         Design moved = moved(before, "san", "b");
-        return Room.get(Replugging.after(before.topology(), moved.topology()).orElseThrow().edit().apply(moved), SharedStorage.class, "san");
+        return Room.get(Replugging.after(before.topology(), moved.topology()).orElseThrow().edit().apply(moved), SharedStorage.class,
+                "san");
     }
 
     @Test
