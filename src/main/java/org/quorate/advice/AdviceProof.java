@@ -10,19 +10,16 @@ import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
 import org.quorate.advice.cure.FixDoubt;
 import org.quorate.advice.cure.Trouble;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.diff.Interruptions;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
 import org.quorate.simulate.sweep.FailureList;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 
@@ -65,7 +62,7 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         List<String> manualWork = changed.candidates().flatMap(each -> each.manualWork().stream()).distinct().toList();
         AdvicePrice price = new AdvicePrice(NeededHardware.between(before.topology(), changed.design().topology()),
                 Interruptions.ofProposal(before, edit.apply(before), unchanged.facts().observed(), false), manualWork, guard.prices(),
-                remainingHarm(changed.facts()));
+                weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();
         return new Proved(new Advice(weakness, changed.edits().stream().map(Edit::label).toList(), edit,
                 element.filter(before.topology().elements()::contains), aim.promise(weakness, unchanged, after), price, unchanged, after));
@@ -82,14 +79,6 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
             StepSymptom.in(WhatIf.of(changed.facts()), instants).stream().filter(each -> !known.contains(each)).forEach(revealed::add);
         }
         return revealed;
-    }
-
-    /// Says what the weakness's own failure still does.
-    private Optional<String> remainingHarm(Facts changed) {
-        List<Outcome> original = weakness.symptoms().getFirst().explain(unchanged.facts()).outcomes();
-        WhatIf whatIf = WhatIf.of(changed);
-        Harm harm = Harm.of(whatIf, whatIf.play(original.stream().map(Outcome::events).toList()).getLast());
-        return harm.isNone() ? Optional.empty() : Optional.of(harm.text() + ".");
     }
 
     /// Completes advice that leaves a verdict unknown, if automatic fixes make it certain.

@@ -52,6 +52,11 @@ final class NeededHardware {
         return new NeededHardware(before, after).shoppingList();
     }
 
+    /// Counts the existing hosts that need a watchdog. Most have one already, so the shopping list omits them.
+    static long watchdogs(Topology before, Topology after) {
+        return new NeededHardware(before, after).addedParts(Host.class, host -> host.watchdog().isPresent() ? 1 : 0);
+    }
+
     static long weight(Topology before, Topology after) {
         NeededHardware needed = new NeededHardware(before, after);
         return WEIGHTS.entrySet().stream().mapToLong(each -> each.getValue() * needed.added(each.getKey())).sum()
@@ -72,7 +77,6 @@ final class NeededHardware {
         add(list, addedParts(Equipment.class, each -> Math.max(1, each.supplies().size())), "power supply", "power supplies");
         add(list, addedParts(Equipment.class, each -> Ports.of(each).size()), "network port", "network ports");
         add(list, added(NeededHardware::cables), "network cable", "network cables");
-        add(list, addedParts(Host.class, host -> host.watchdog().isPresent() ? 1 : 0), "watchdog", "watchdogs");
         add(list, added(NeededHardware::sbdDisks), "SBD LUN", "SBD LUNs");
         long memory = addedMemory();
         if (memory > 0) {

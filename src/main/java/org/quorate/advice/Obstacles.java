@@ -7,13 +7,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.advice.ChangedDesign.Change;
 import org.quorate.diff.instructions.Instructions;
+import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
 import org.quorate.rules.Rules;
 import org.quorate.rules.goals.CauseCase;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.text.Markdown;
 
 /// Collects the reasons why a search finds no advice: the causes behind the first one, and the closest change that was rejected.
@@ -21,13 +28,15 @@ final class Obstacles {
 
     private static final int MOST_CAUSES = 4;
 
+    private record Rejection(ChangedDesign design, Price objection) {}
+
     private final Weakness weakness;
     private final CheckedDesign unchanged;
     private final Rules rules;
     /// The longest sequence of causes of different kinds that the cures of one combination have revealed.
     private List<CauseChain> deepest;
     private final Map<List<Change>, List<CauseChain>> revealed = new HashMap<>();
-    private Optional<String> rejected = Optional.empty();
+    private Optional<Rejection> rejected = Optional.empty();
 
     Obstacles(Weakness weakness, CheckedDesign unchanged, Rules rules) {
         this.weakness = weakness;
@@ -53,22 +62,40 @@ final class Obstacles {
     }
 
     void reject(ChangedDesign design, Price objection) {
-        if (rejected.isEmpty()) {
-            String change = String.join(". ", Instructions.between(unchanged.design(), design.design()).all());
-            rejected = Optional.of("Rejected change: %s. Reason: %s".formatted(change, objection.text()));
+        rejected = rejected.or(() -> Optional.of(new Rejection(design, objection)));
+    }
+
+    private String describe(Rejection rejection) {
+        ChangedDesign changed = rejection.design();
+        Instructions change = Instructions.between(unchanged.design(), unchanged.facts(), changed.design(), changed.facts());
+        return "Rejected change: %s. Reason: %s".formatted(String.join(". ", change.all()), rejection.objection().text());
+    }
+
+    /// A weakness without a missed goal has the kind of the equipment that fails.
+    private FailureKind failureKind() {
+        if (!weakness.misses().isEmpty()) {
+            return weakness.misses().getFirst().kind();
         }
+        Optional<Element> failed = FailureList.parts(weakness.instants(unchanged.facts()).getLast()).stream().findFirst()
+                .flatMap(part -> unchanged.design().topology().find(part.element()));
+        return switch (failed.orElse(null)) {
+            case Switch _, Network _ -> FailureKind.NETWORK;
+            case SharedStorage _ -> FailureKind.STORAGE;
+            case PowerFeed _, Pdu _ -> FailureKind.POWER;
+            case null, default -> FailureKind.HOST;
+        };
     }
 
     /// @param isComplete false if the search has reached its limit
     NoAdvice noAdvice(boolean isComplete) {
         List<String> reasons = new ArrayList<>();
-        boolean isPowerFailure = weakness.misses().stream().limit(1).anyMatch(miss -> miss.kind() == FailureKind.POWER);
+        FailureKind failure = failureKind();
         for (CauseChain cause : deepest) {
-            String caseId = CauseCase.of(unchanged.facts(), cause.root(), isPowerFailure);
+            String caseId = CauseCase.of(unchanged.facts(), cause.root(), failure);
             String cure = rules.page(GoalMiss.RULE).flatMap(page -> page.fixOfCase(caseId)).map(Markdown::plain).orElse("");
             reasons.add((reasons.isEmpty() ? "" : "Further cause: " + cause.summary() + " ") + "Possible fix: " + cure);
         }
-        rejected.ifPresent(reasons::add);
+        rejected.map(this::describe).ifPresent(reasons::add);
         if (!isComplete) {
             reasons.add("The search has reached its limit.");
         }

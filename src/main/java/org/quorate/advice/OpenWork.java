@@ -2,7 +2,6 @@ package org.quorate.advice;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.Design;
 import org.quorate.model.OutsideTask;
 import org.quorate.model.RiskTasks;
@@ -16,33 +15,38 @@ final class OpenWork {
     private OpenWork() {
     }
 
-    static Design saved(Advice advice, Design design) {
+    /// An open purchase with the same words is for other hardware, unless all other tasks are there too.
+    static Design saved(FinalEdit edit, Design design) {
         List<OutsideTask> tasks = new ArrayList<>(design.info().listedTasks());
-        for (String text : texts(advice)) {
-            if (tasks.stream().noneMatch(task -> task.text().equals(text))) {
+        List<String> present = tasks.stream().map(OutsideTask::text).toList();
+        List<String> texts = texts(edit);
+        boolean buysMore = !edit.purchases().isEmpty() && !present.containsAll(texts);
+        for (String text : texts) {
+            if (!present.contains(text) || (buysMore && text.equals(texts.getFirst()))) {
                 tasks.add(OutsideTask.before(text));
             }
         }
         return design.withInfo(design.info().withTasks(tasks));
     }
 
-    /// A purchase shares a task with its installation, which tells it from an equal purchase of another step.
-    private static List<String> texts(Advice advice) {
+    private static List<String> texts(FinalEdit edit) {
         List<String> texts = new ArrayList<>();
-        Instructions instructions = advice.instructions();
-        List<String> purchases = advice.price().purchases();
-        if (!purchases.isEmpty()) {
-            List<String> use = instructions.hardware().isEmpty() ? instructions.configuration() : instructions.hardware();
-            texts.add("Buy %s. %s".formatted(Names.listed(purchases), paragraph(use)));
-        } else if (!instructions.hardware().isEmpty()) {
-            texts.add(paragraph(instructions.hardware()));
+        if (!edit.purchases().isEmpty()) {
+            texts.add("Buy %s.".formatted(Names.listed(edit.purchases())));
         }
-        texts.addAll(advice.price().manualWork());
-        Assumed.said(advice.cure().assumed()).ifPresent(values -> texts.add("Confirm or replace these values. " + values));
-        List<String> dangers = advice.price().drawbacks().stream().filter(Price::isUnsafe).map(Price::text).toList();
-        if (!dangers.isEmpty()) {
-            texts.add(RiskTasks.text("%s This unsafe change was applied: %s".formatted(String.join(" ", dangers),
-                    paragraph(advice.unsafeInstructions()))));
+        for (FinalEdit.Part part : edit.parts()) {
+            if (!part.instructions().hardware().isEmpty()) {
+                texts.add(paragraph(part.instructions().hardware()));
+            }
+            texts.addAll(part.manualWork());
+        }
+        Assumed.inFull(edit.assumed()).ifPresent(values -> texts.add("Confirm or replace these values. " + values));
+        for (FinalEdit.Part part : edit.parts()) {
+            List<String> dangers = part.dangers().stream().map(Price::text).toList();
+            if (!dangers.isEmpty()) {
+                texts.add(RiskTasks.text("%s This unsafe change was applied: %s".formatted(String.join(" ", dangers),
+                        paragraph(part.unsafeInstructions()))));
+            }
         }
         return texts;
     }

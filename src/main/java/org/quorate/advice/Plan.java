@@ -4,18 +4,44 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Lazy;
+import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Count;
 
 /// All advice for one question, in order. Each piece is proved on the design that the earlier ones leave.
 ///
-/// @param isComplete false if further weaknesses are still to be treated
-public record Plan(List<Proposal> proposals, boolean isComplete) {
+/// Its text describes the [FinalEdit], and is written when it is first needed.
+public final class Plan {
 
     public static final Plan EMPTY = new Plan(List.of(), true);
 
+    private final List<Proposal> proposals;
+    private final boolean isComplete;
+    private final Lazy<Optional<FinalEdit>> finalEdit = new Lazy<>(() -> Optional.of(advice()).filter(all -> !all.isEmpty()).map(FinalEdit::new));
+    private final Lazy<List<PlanStep>> steps = new Lazy<>(this::wordSteps);
+
+    /// @param isComplete false if further weaknesses are still to be treated
+    public Plan(List<? extends Proposal> proposals, boolean isComplete) {
+        this.proposals = List.copyOf(proposals);
+        this.isComplete = isComplete;
+    }
+
+    /// Returns the results of the search. Users read the [#steps].
+    public List<Proposal> proposals() {
+        return proposals;
+    }
+
+    public boolean isComplete() {
+        return isComplete;
+    }
+
     public List<Advice> advice() {
+        return adviceIn(proposals);
+    }
+
+    static List<Advice> adviceIn(List<Proposal> proposals) {
         return proposals.stream().filter(Advice.class::isInstance).map(Advice.class::cast).toList();
     }
 
@@ -23,53 +49,76 @@ public record Plan(List<Proposal> proposals, boolean isComplete) {
         return advice().stream().anyMatch(Advice::isUnsafe);
     }
 
-    /// Returns all changes as one step; empty if there is no advice.
-    public Optional<Edit> edit() {
-        List<String> instructions = advice().stream().flatMap(each -> each.instructions().all().stream()).toList();
-        return advice().stream().map(Advice::edit).reduce(Edit::then)
-                .map(all -> Edit.of(Advice.label(instructions, isUnsafe()), all.change()).assuming(all.assumed()));
+    /// Returns the entries to show after the [#summary].
+    public List<PlanStep> steps() {
+        return steps.get();
     }
 
-    /// Returns the shopping list of a plan with several steps. The lines of a single step have their own.
-    private Optional<Proposal.Line> shoppingList() {
-        List<Advice> all = advice();
-        if (all.size() < 2) {
-            return Optional.empty();
+    /// Writes the text now, so that the window's thread does not have to.
+    public Plan worded() {
+        steps();
+        return this;
+    }
+
+    private List<PlanStep> wordSteps() {
+        List<PlanStep> result = new ArrayList<>();
+        for (Proposal proposal : proposals) {
+            if (proposal instanceof NoAdvice) {
+                result.add(new PlanStep(List.of(proposal), proposal.lines(), Optional.empty()));
+                continue;
+            }
+            FinalEdit edit = finalEdit.get().orElseThrow();
+            edit.parts().stream().filter(part -> part.advice().getFirst() == proposal).forEach(part -> result.add(step(edit, part)));
         }
-        List<String> purchases =
-                NeededHardware.between(all.getFirst().before().design().topology(), all.getLast().after().design().topology());
-        return purchases.isEmpty() ? Optional.empty() : Optional.of(Proposal.Line.buying(purchases));
+        return List.copyOf(result);
     }
 
-    /// Returns the lines of one of its proposals, without the purchases if [#summary] lists them.
-    public List<Proposal.Line> lines(Proposal step) {
-        boolean hasOneList = advice().size() > 1;
-        return step.lines().stream().filter(line -> !hasOneList || line.role() != Proposal.Role.PURCHASE).toList();
+    private static PlanStep step(FinalEdit edit, FinalEdit.Part part) {
+        return new PlanStep(List.copyOf(part.advice()), new StepText(edit, part).lines(),
+                Optional.of(Edit.of(part.label(), cures(part.advice()).change())));
+    }
+
+    private static Edit cures(List<Advice> advice) {
+        return advice.stream().map(Advice::cure).reduce(Edit::then).orElseThrow();
+    }
+
+    /// Returns all changes and their tasks as one edit; empty if there is no advice.
+    public Optional<Edit> edit() {
+        return finalEdit.get().map(edit -> Edit.of(edit.label(), design -> withOpenWork(cures(advice()).apply(design))).assuming(edit.assumed()));
+    }
+
+    /// Saves the purchases, the manual work and any risk as tasks of a design that has all changes.
+    public Design withOpenWork(Design changed) {
+        return finalEdit.get().map(edit -> OpenWork.saved(edit, changed)).orElse(changed);
+    }
+
+    /// Returns the shopping list of a plan with several steps. The lines of a single step include it.
+    private List<Proposal.Line> shoppingList() {
+        return finalEdit.get().filter(edit -> edit.parts().size() > 1).map(FinalEdit::shoppingList).orElse(List.of());
     }
 
     /// Returns the lines of all advice without the changes, for a preview that shows those itself.
     public List<String> remarks() {
-        return Stream.concat(shoppingList().stream(), advice().stream().flatMap(each -> lines(each).stream()))
-                .filter(line -> line.role() != Proposal.Role.CHANGE).map(Proposal.Line::text).distinct().toList();
+        Stream<Proposal.Line> ofSteps = steps().stream().filter(step -> step.cure().isPresent()).flatMap(step -> step.lines().stream());
+        return Stream.concat(shoppingList().stream(), ofSteps).filter(line -> line.role() != Proposal.Role.CHANGE).map(Proposal.Line::text)
+                .distinct().toList();
     }
 
     /// Returns the missing facts that the user can state before the first change.
     public List<Assumption> questions() {
         List<Advice> all = advice();
-        return all.stream().flatMap(each -> each.questions().stream()).distinct()
-                .filter(each -> each.object().filter(all.getFirst().before().design().topology().elements()::contains).isPresent())
-                .toList();
+        return all.stream().flatMap(each -> each.promise().conditions().stream()).distinct()
+                .filter(each -> StepText.isAboutObjectOf(all.getFirst().before(), each)).toList();
     }
 
-    /// Returns the whole shopping list and what stays open; empty if the only proposal says it all.
+    /// Returns the whole shopping list and what stays open; empty if the only step says it all.
     public Optional<String> summary() {
-        List<Advice> all = advice();
-        List<String> sentences = new ArrayList<>();
-        shoppingList().ifPresent(line -> sentences.add(line.text()));
-        if (all.size() > 1) {
-            sentences.add("The plan has %d steps.".formatted(all.size()));
+        List<String> sentences = new ArrayList<>(shoppingList().stream().map(Proposal.Line::text).toList());
+        int open = proposals.size() - advice().size();
+        int cured = steps().size() - open;
+        if (cured > 1) {
+            sentences.add("The plan has %d steps.".formatted(cured));
         }
-        int open = proposals.size() - all.size();
         if (open > 0 && proposals.size() > 1) {
             sentences.add("%s your decision.".formatted(Count.of(open, "cause needs", "causes need")));
         }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
 import org.quorate.advice.Weakness;
 import org.quorate.analysis.Facts;
@@ -24,6 +25,7 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Waiving;
@@ -50,27 +52,40 @@ final class AdviceQuestions {
     /// any other answer.
     Design askAboutGoals(Design start) {
         Design design = start;
+        List<PlanStep> taken = new ArrayList<>();
+        boolean isInterrupted = false;
         boolean hasMore = true;
         while (hasMore && !asking.hasEnded()) {
             Plan plan = new Advisor(checker, design, Facts.of(design.topology())).forGoalsExcept(skipped);
-            plan.summary().filter(_ -> skipped.isEmpty()).ifPresent(text::line);
+            boolean hasCommonList = plan.steps().stream().filter(step -> step.cure().isPresent()).count() > 1;
+            plan.summary().filter(_ -> skipped.isEmpty() || hasCommonList).ifPresent(text::line);
             hasMore = !plan.isComplete();
-            for (Proposal proposal : plan.proposals()) {
-                List<Fix> choices = choices(proposal);
-                Optional<Fix> chosen = ask(GoalMiss.RULE, proposal, choices, reason -> acceptance(proposal.weakness(), reason));
+            for (PlanStep step : plan.steps()) {
+                List<Fix> choices = choices(step.cure());
+                Optional<Fix> chosen = ask(GoalMiss.RULE, step, choices, reason -> acceptance(step, reason));
                 design = applied(GoalMiss.RULE, chosen, design);
-                skipped.add(proposal.weakness());
-                if (asking.hasEnded() || (proposal instanceof Advice && chosen.filter(choices::contains).isEmpty())) {
+                step.proposals().forEach(proposal -> skipped.add(proposal.weakness()));
+                boolean isTaken = chosen.filter(choices::contains).isPresent();
+                if (isTaken) {
+                    taken.add(step);
+                }
+                if (asking.hasEnded() || (step.cure().isPresent() && !isTaken)) {
+                    isInterrupted = true;
                     hasMore = true;
                     break;
                 }
             }
         }
-        return design;
+        Plan applied = new Plan(taken.stream().flatMap(step -> step.advice().stream()).toList(), true);
+        if (isInterrupted) {
+            new AdviceText(text).printDifference(applied, taken);
+        }
+        return applied.withOpenWork(design);
     }
 
-    private static List<Settings.Waiver> acceptance(Weakness weakness, String reason) {
-        return weakness.misses().stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).distinct().toList();
+    private static List<Settings.Waiver> acceptance(PlanStep step, String reason) {
+        return step.proposals().stream().flatMap(proposal -> proposal.weakness().misses().stream())
+                .map(miss -> miss.acceptance(reason, "", Optional.empty())).distinct().toList();
     }
 
     /// Treats alike findings together.
@@ -94,8 +109,10 @@ final class AdviceQuestions {
             Optional<Proposal> first = advisor.forFinding(alike.getFirst(), open).proposals().stream().findFirst()
                     .filter(proposal -> skipped.stream().noneMatch(proposal.weakness()::overlaps));
             if (first.isPresent()) {
-                design = applied(rule, asks ? ask(rule, first.get(), choices(first.get()), reason -> acceptance(alike, reason))
-                        : ifSafe(rule, first.get()), design);
+                Plan alone = new Plan(List.of(first.get()), true);
+                List<Fix> choices = choices(alone.edit());
+                design = applied(rule, asks ? ask(rule, alone.steps().getFirst(), choices, reason -> acceptance(alike, reason))
+                        : ifSafe(rule, first.get(), choices), design);
             }
         }
         return design;
@@ -105,20 +122,20 @@ final class AdviceQuestions {
         return findings.stream().flatMap(finding -> Waiving.waivers(finding, reason, "", Optional.empty()).stream()).toList();
     }
 
-    private Optional<Fix> ifSafe(String rule, Proposal proposal) {
+    private Optional<Fix> ifSafe(String rule, Proposal proposal, List<Fix> choices) {
         if (proposal instanceof Advice advice && !advice.isUnsafe()) {
-            return choices(advice).stream().findFirst();
+            return choices.stream().findFirst();
         }
         text.line("%s %s%s".formatted(rule, proposal.text(), proposal instanceof Advice ? " Use --ask to apply it anyway." : ""));
         return Optional.empty();
     }
 
-    private static List<Fix> choices(Proposal proposal) {
-        return proposal instanceof Advice advice ? List.of(new Fix(advice.label(), advice.edit(), true)) : List.of();
+    private static List<Fix> choices(Optional<Edit> change) {
+        return change.stream().map(edit -> new Fix(edit.label(), edit, true)).toList();
     }
 
-    private Optional<Fix> ask(String rule, Proposal proposal, List<Fix> choices, Function<String, List<Settings.Waiver>> waivers) {
-        new AdviceText(text).printChoice(rule, proposal);
+    private Optional<Fix> ask(String rule, PlanStep step, List<Fix> choices, Function<String, List<Settings.Waiver>> waivers) {
+        new AdviceText(text).printChoice(rule, step);
         return asking.choose(choices, waivers);
     }
 

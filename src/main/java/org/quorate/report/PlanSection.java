@@ -3,6 +3,7 @@ package org.quorate.report;
 import java.util.Optional;
 import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
 import org.quorate.simulate.goal.GoalMiss;
 
@@ -28,9 +29,9 @@ final class PlanSection {
         Plan plan = advisor.forGoals();
         plan.summary().ifPresent(summary -> table.row("", "The whole plan", Html.of("b", summary)));
         int number = 0;
-        for (Proposal proposal : plan.proposals()) {
-            table.row(Table.number(Integer.toString(++number)), proposal.weakness().description(),
-                    plan.lines(proposal).stream().map(PlanSection::html).toList());
+        for (PlanStep step : plan.steps()) {
+            table.row(Table.number(Integer.toString(++number)), step.description(),
+                    step.lines().stream().map(PlanSection::html).toList());
         }
         return Optional.of(new FirstPage.Section(TITLE, table, "decide", ""));
     }

@@ -56,7 +56,8 @@ class AdvicePriceTest {
     void aThinRecoveryGetsConcurrentFencing() {
         Advice found = Advise.first(read("hospital"));
 
-        assertThat(found.price().purchases()).containsExactly("1 site", "1 qnetd host", "2 site links", "4 watchdogs");
+        assertThat(found.price().purchases()).containsExactly("1 site", "1 qnetd host", "2 site links");
+        assertThat(found.text()).contains("Required, but built into most servers: 4 watchdogs.");
         assertThat(found.changes().getLast()).startsWith("Set concurrent-fencing=true");
         assertThat(Advise.first(read("hospital", "within: 300", "within: 600")).changes())
                 .isEqualTo(found.changes().subList(0, found.changes().size() - 1));

@@ -92,7 +92,7 @@ class CaseAdviceTest {
         Advice advice = Advise.first(ship);
 
         assertThat(advice.changes()).containsExactly("Use a separate site as the third place: add a quorum device and enable diskless SBD");
-        assertThat(advice.text()).contains("Buy: 1 site, 1 qnetd host and 4 watchdogs.",
+        assertThat(advice.text()).contains("Buy: 1 site and 1 qnetd host. Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
         assertThat(List.of(Advise.scenario(ship, "engine"), Advise.finding(ship, "DOM-01")))

@@ -49,6 +49,7 @@ class FirstDraftLawTest {
     private static Optional<String> miss(FirstDraft draft) throws UnusableFileException {
         Design design = draft.design();
         Plan plan = Advise.goals(design);
+        assertDescribesFinalEdit(plan);
         Design edited = plan.edit().map(edit -> edit.apply(design)).orElse(design);
         Design saved = DesignText.parse("saved", DesignText.print(edited, Comments.NONE)).design();
         List<String> faults = new ArrayList<>(faults(saved));
@@ -62,6 +63,15 @@ class FirstDraftLawTest {
         }
         List<String> steps = plan.proposals().stream().map(Proposal::text).toList();
         return faults.isEmpty() ? Optional.empty() : Optional.of(faults + "\n  " + String.join("\n  ", steps));
+    }
+
+    private static void assertDescribesFinalEdit(Plan plan) {
+        if (!plan.advice().isEmpty()) {
+            List<String> difference = FinalEdit.instructions(plan.advice().getFirst().before(), plan.advice().getLast().after()).all();
+            assertThat(plan.steps().stream().filter(step -> step.cure().isPresent()).flatMap(step -> step.lines().stream())
+                    .filter(line -> line.role() == Proposal.Role.CHANGE).map(line -> line.text().replace(FinalEdit.UNSAFE_MARK, "")))
+                    .containsExactlyInAnyOrderElementsOf(difference.stream().map(text -> text + ".").toList());
+        }
     }
 
     /// Returns the errors, and the goals that are missed or unknown.

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.cli.GoalCases;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.Design;
+import org.quorate.rules.DesignCheck;
 
 /// A plan is judged against the design that it started from.
 class WholePlanTest {
@@ -36,8 +37,11 @@ class WholePlanTest {
                   switches: [{name: core, place: %s, supplies: [{source: %s}]}]
                 """;
 
-        assertThat(Instructions.between(GoalCases.parsed(design.formatted("left", "mains")),
-                GoalCases.parsed(design.formatted("right", "ups"))).all()).containsExactly("Move core to right, powered by ups");
+        Instructions move = FinalEdit.instructions(DesignCheck.of(Advise.CHECKER, GoalCases.parsed(design.formatted("left", "mains"))),
+                DesignCheck.of(Advise.CHECKER, GoalCases.parsed(design.formatted("right", "ups"))));
+
+        assertThat(move.all()).containsExactly("Move core to right, powered by ups");
+        assertThat(move.manualWork()).singleElement().asString().startsWith("Move core in a maintenance window");
     }
 
     @Test

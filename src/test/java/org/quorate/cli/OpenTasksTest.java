@@ -36,7 +36,8 @@ class OpenTasksTest {
         Answer.typing("1\n", "fix", file.toString(), "GOAL-01", "--ask");
         List<String> tasks = DesignFile.read(file).design().info().outside();
 
-        assertThat(tasks.getFirst()).startsWith("Buy 1 storage array").contains("Mirror san-1 to ");
+        assertThat(tasks.getFirst()).startsWith("Buy 1 storage array");
+        assertThat(tasks.get(1)).contains("Mirror san-1 to ");
         assertThat(tasks).anyMatch(task -> task.startsWith("Set up the mirror"));
         Answer open = Answer.to("check", file.toString(), "--fail-on", "info");
         assertThat(unwrapped(open.out())).contains(tasks);
@@ -61,6 +62,21 @@ class OpenTasksTest {
         assertThat(RiskTasks.risks(once.info())).isEmpty();
         assertThat(advice.edit().apply(design.withInfo(once.info())).info()).isEqualTo(once.info());
         assertThat(Advise.goals(design).edit().orElseThrow().apply(design).info()).isEqualTo(once.info());
+    }
+
+    @Test
+    void theTasksDescribeTheStepsThatWereApplied(@TempDir Path folder) throws Exception {
+        Path draft = Path.of("src/test/resources/cases/advice/switch-before-feed.yaml");
+        Path whole = Files.copy(draft, folder.resolve("whole.yaml"));
+        Path part = Files.copy(draft, folder.resolve("part.yaml"));
+
+        assertThat(Answer.typing("1\n1\n", "fix", whole.toString(), "GOAL-01", "--ask").err()).doesNotContain("powered by mains");
+        assertThat(String.join(" ", DesignFile.read(whole).design().info().outside())).containsOnlyOnce("Buy ")
+                .contains("aruba2 in schrank, powered by feed B").doesNotContain("power cord");
+
+        assertThat(Answer.typing("1\n", "fix", part.toString(), "GOAL-01", "--ask").err()).containsSubsequence("only a part of the plan",
+                "powered by mains");
+        assertThat(String.join(" ", DesignFile.read(part).design().info().outside())).contains("powered by mains").doesNotContain("feed");
     }
 
     @Test

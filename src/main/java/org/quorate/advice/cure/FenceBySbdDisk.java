@@ -102,13 +102,12 @@ final class FenceBySbdDisk implements StandardDesign {
     private static Candidate candidate(Trouble trouble, EditSequence edits, List<ElementId> storages) {
         boolean needsRemoteNodes = trouble.unfenced().stream().anyMatch(node -> node.kind() == Node.Kind.REMOTE);
         List<Node> nodes = SbdDisks.nodes(trouble.facts(), needsRemoteNodes);
-        List<String> work = new SbdDisks(trouble, edits).setUp(storages, nodes);
+        new SbdDisks(trouble, edits).setUp(storages, nodes);
         List<String> names = storages.stream().map(id -> edits.topology().find(id).orElseThrow().name()).toList();
         String label = "Fence %s through %s on %s".formatted(Ranges.of(nodes.stream().map(Node::name).toList()),
                 Count.form(storages.size(), "an SBD disk", "SBD disks"), Names.listed(names));
         // Cluster nodes on their own hosts are as safe with the simpler diskless SBD.
         Effort effort = FenceByWatchdog.suffices(trouble.facts(), trouble.unfenced()) ? Effort.MACHINE : Effort.EQUIPMENT;
-        Candidate candidate = new Candidate(edits.edit(label), Optional.of(nodes.getFirst().element()), effort);
-        return candidate.needing(work);
+        return new Candidate(edits.edit(label), Optional.of(nodes.getFirst().element()), effort);
     }
 }

@@ -42,13 +42,10 @@ final class FenceByWatchdog implements Cure {
 
     private static Candidate candidate(List<Node> nodes, Trouble trouble) {
         Facts facts = trouble.facts();
-        List<Node> starting = facts.fencing().isByWatchdog() ? nodes
-                : Stream.concat(facts.nodes().clusterNodes().stream(), nodes.stream()).distinct().toList();
         Optional<ElementId> shown = nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element()));
         // For nodes in VMs, a disk on an existing array comes first.
         Effort effort = nodes.stream().anyMatch(node -> isVirtual(facts, node)) ? Effort.MACHINE : Effort.EQUIPMENT;
-        return new Candidate(edit(label(nodes, trouble), nodes), shown, effort).needing(SbdPrerequisites.of(facts, starting))
-                .asTotal();
+        return new Candidate(edit(label(nodes, trouble), nodes), shown, effort).asTotal();
     }
 
     /// Includes the nodes of earlier candidates.

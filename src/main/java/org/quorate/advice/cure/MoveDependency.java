@@ -64,8 +64,7 @@ final class MoveDependency implements Cure {
     private static Candidate toPlace(Equipment equipment, ElementId target, Trouble trouble) {
         EditSequence edits = new EditSequence(trouble);
         edits.move(equipment, target);
-        return moving(equipment, trouble.name(target), edits.edit(""), Effort.MACHINE)
-                .needing("%s is off during the move.".formatted(equipment.name()));
+        return moving(equipment, trouble.name(target), edits.edit(""), Effort.MACHINE);
     }
 
     /// Tries the working host with the fewest nodes, and a new host beside the failed one.

@@ -64,7 +64,6 @@ enum MoveHost implements Cure {
         EditSequence edits = new EditSequence(trouble);
         edits.apply(Edit.put("", target.added()));
         edits.move(host, target.place());
-        return new Candidate(edits.edit("Move %s to %s".formatted(node.name(), target.phrase())), Optional.of(host.id()), Effort.MACHINE)
-                .needing("Put %s into standby, and shut it down for the move.".formatted(node.name()));
+        return new Candidate(edits.edit("Move %s to %s".formatted(node.name(), target.phrase())), Optional.of(host.id()), Effort.MACHINE);
     }
 }

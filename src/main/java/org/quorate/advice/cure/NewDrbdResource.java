@@ -135,20 +135,24 @@ final class NewDrbdResource {
     static List<String> manualWork(List<NewDrbdResource> all) {
         String nodes = listed(all.stream().flatMap(each -> each.pair.stream()).map(Node::name));
         List<String> work = new ArrayList<>();
-        work.add(("Install DRBD on %s, and define a DRBD resource for %s, with protocol C, its own port from 7788, and a backing device of "
-                + "the same size on both nodes.").formatted(nodes, (all.size() > 1 ? "each of " : "") + listed(all.stream().map(
-                        each -> each.name))));
-        work.add("Run drbdadm create-md and drbdadm up on both nodes, and drbdadm primary --force on the node that has the data.");
-        work.add("Stop the services, and copy the data of %s.".formatted(listed(all.stream().flatMap(each -> each.volumeWork.stream()))));
+        String resources = (all.size() > 1 ? "each of " : "") + listed(all.stream().map(each -> each.name));
+        work.add("Install DRBD on %s.".formatted(nodes));
+        work.add("Provide backing devices of equal size on both nodes for %s.".formatted(resources));
+        work.add("Define a DRBD resource for %s, with protocol C and its own port from 7788.".formatted(resources));
+        work.add("Run drbdadm create-md and drbdadm up on both nodes.");
+        work.add("Run drbdadm primary --force on the node that has the data.");
+        all.forEach(each -> each.volumeWork.forEach(copy -> work.add("Stop the services, and copy the data of %s.".formatted(copy))));
         List<LocalVolume> volumes = all.stream().flatMap(each -> each.volumes.stream()).toList();
         if (volumes.stream().anyMatch(volume -> volume.owner() instanceof VirtualMachine)) {
-            work.add("Enter the new disk paths in the configuration of each VM, and copy that configuration to both hosts.");
+            work.add("Enter the new disk paths in the configuration of each VM, on both hosts.");
         }
         if (volumes.stream().anyMatch(volume -> volume.keepsPath() && volume.lun().isPresent())) {
-            work.add("Create each volume group or pool on its DRBD device. For LVM, exclude the backing devices in lvm.conf.");
+            work.add("Create each volume group or pool on its DRBD device.");
+            work.add("For LVM, exclude the backing devices in lvm.conf.");
         }
-        work.add("When both nodes are UpToDate, run drbdadm down on both. Then set fencing resource-and-stonith in DRBD, with the handlers "
-                + "fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).");
+        work.add("When both nodes are UpToDate, run drbdadm down on both.");
+        work.add("Set fencing resource-and-stonith in DRBD.");
+        work.add("Set the DRBD handlers fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).");
         if (all.stream().anyMatch(NewDrbdResource::isDualPrimary)) {
             work.add("For live migration, set allow-two-primaries in the DRBD configuration of %s."
                     .formatted(listed(all.stream().filter(NewDrbdResource::isDualPrimary).map(each -> each.name))));

@@ -19,7 +19,6 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.PowerCords;
 import org.quorate.simulate.fencing.PowerSources;
-import org.quorate.text.Names;
 
 /// Connects objects to power that is independent of their present feed, and adds the feeds and PDUs that this needs.
 ///
@@ -29,12 +28,7 @@ record Repowering(Trouble trouble, List<Equipment> doubled, List<Equipment> move
 
     Candidate candidate(String label, Candidate.Effort effort) {
         Edit edit = trouble.edit(label, this::in);
-        Candidate candidate = new Candidate(edit, all().findFirst().map(Equipment::id), effort);
-        String names = Names.listed(moved.stream().map(Equipment::name).toList());
-        List<Equipment> installed = moved.stream().filter(each -> trouble.unchanged().design().topology().find(each.id()).isPresent())
-                .toList();
-        return installed.isEmpty() ? candidate : candidate.needing("Move the only power cord of %s in a maintenance window.".formatted(
-                names));
+        return new Candidate(edit, all().findFirst().map(Equipment::id), effort);
     }
 
     private Stream<Equipment> all() {

@@ -17,9 +17,7 @@ import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
-import org.quorate.text.Ranges;
 
 /// Creates SBD disks on arrays, and makes them the last fencing level of some nodes.
 ///
@@ -87,9 +85,7 @@ final class SbdDisks {
     }
 
     /// Sets up one disk on each storage.
-    ///
-    /// @return the manual work
-    List<String> setUp(List<ElementId> storages, List<Node> nodes) {
+    void setUp(List<ElementId> storages, List<Node> nodes) {
         List<String> paths = new ArrayList<>();
         for (ElementId storage : storages) {
             paths.add(provideDisk(array(storage)));
@@ -97,15 +93,6 @@ final class SbdDisks {
         }
         List<String> names = nodes.stream().map(Node::name).toList();
         edits.apply(Edit.of("", design -> SbdDiskFencing.added(design, paths, names)));
-        List<String> work = new ArrayList<>();
-        if (!paths.equals(present)) {
-            work.add("Enter the device path of each new SBD disk. It must be a raw shared volume, never DRBD or a logical volume.");
-            work.add("Restart the whole cluster, because sbd reads its disks only when it starts.");
-        }
-        work.add("Give %s a path to %s.".formatted(Ranges.of(names), Count.form(paths.size(), "the SBD disk", "each SBD disk")));
-        List<Node> added = nodes.stream().filter(node -> !trouble.facts().fencing().isByDisk(node)).toList();
-        work.addAll(SbdPrerequisites.of(trouble.facts(), added));
-        return work;
     }
 
     private SharedStorage array(ElementId id) {
@@ -128,7 +115,7 @@ final class SbdDisks {
         Lun disk = new Lun(name, Optional.of(path), Optional.empty(), List.of());
         edits.apply(Edit.of("", design -> Changes.element(design, array.id(), SharedStorage.class,
                 each -> each.withLuns(Stream.concat(each.luns().stream(), Stream.of(disk)).toList())))
-                .assuming(List.of(new Assumed("SBD disk", path))));
+                .assuming(List.of(new Assumed(Assumed.SBD_DISK, path))));
         return path;
     }
 }

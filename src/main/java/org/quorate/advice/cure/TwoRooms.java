@@ -42,7 +42,7 @@ final class TwoRooms implements StandardDesign {
         Facts facts = site.edits.draft().facts();
         List<Node> nodes = facts.nodes().clusterNodes();
         if (FenceByWatchdog.suffices(facts, nodes)) {
-            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes), SbdPrerequisites.of(facts, nodes));
+            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes), List.of());
         }
         return site.changes.size() > 1 ? Optional.of(site.candidate()) : Optional.empty();
     }
@@ -58,7 +58,7 @@ final class TwoRooms implements StandardDesign {
             return Optional.empty();
         }
         // A remote node in a room loses its BMC with that room.
-        site.work.addAll(disks.setUp(storages, SbdDisks.nodes(trouble.facts(), true)));
+        disks.setUp(storages, SbdDisks.nodes(trouble.facts(), true));
         site.changes.add("fence through three SBD disks");
         return Optional.of(site.candidate());
     }

@@ -1,8 +1,9 @@
 package org.quorate.cli.output;
 
-import org.quorate.advice.Advice;
+import java.util.List;
 import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
@@ -25,22 +26,36 @@ public record AdviceText(TextOutput out) {
         out.paragraph();
         out.line(Style.BOLD, "Plan to meet the goals");
         plan.summary().ifPresent(out::line);
-        for (int i = 0; i < plan.proposals().size(); i++) {
-            out.field("%3d. ".formatted(i + 1), plan.proposals().get(i).weakness().description());
-            plan.lines(plan.proposals().get(i)).forEach(line -> out.field(INDENT, line.text()));
+        for (int i = 0; i < plan.steps().size(); i++) {
+            out.field("%3d. ".formatted(i + 1), plan.steps().get(i).description());
+            plan.steps().get(i).lines().forEach(line -> out.field(INDENT, line.text()));
         }
         if (!plan.advice().isEmpty()) {
             out.line(Style.DIM, "Apply it with quorate fix --ask.");
         }
     }
 
-    /// Prints a proposal as a question. Its changes together are choice 1.
-    public void printChoice(String rule, Proposal proposal) {
+    /// Prints what the applied steps need only because the rest of their plan was not applied.
+    ///
+    /// @param shown the steps as the user has read them
+    public void printDifference(Plan applied, List<PlanStep> shown) {
+        List<Proposal.Line> known = shown.stream().flatMap(step -> step.lines().stream()).toList();
+        List<Proposal.Line> changes = applied.steps().stream().flatMap(step -> step.lines().stream())
+                .filter(line -> line.role() == Proposal.Role.CHANGE && !known.contains(line)).toList();
+        if (!changes.isEmpty()) {
+            out.paragraph();
+            out.line("You applied only a part of the plan, so these changes differ from its text:");
+            changes.forEach(line -> out.field(INDENT, line.text()));
+        }
+    }
+
+    /// Prints a step as a question. Its changes together are choice 1.
+    public void printChoice(String rule, PlanStep step) {
         out.paragraph();
-        out.line(rule + " " + proposal.weakness().description());
+        out.line(rule + " " + step.description());
         String number = "  1  ";
-        for (Proposal.Line line : proposal.lines()) {
-            boolean isChoice = proposal instanceof Advice && (line.role() == Proposal.Role.PURCHASE || line.role() == Proposal.Role.CHANGE);
+        for (Proposal.Line line : step.lines()) {
+            boolean isChoice = step.cure().isPresent() && (line.role() == Proposal.Role.PURCHASE || line.role() == Proposal.Role.CHANGE);
             out.field(isChoice ? number : INDENT, line.text());
             number = isChoice ? INDENT : number;
         }

@@ -28,11 +28,11 @@ final class Delta {
     private final Facts later;
     private final Set<ElementId> covered = new HashSet<>();
 
-    Delta(Topology before, Topology after) {
+    Delta(Topology before, Facts earlier, Topology after, Facts later) {
         this.before = before;
         this.after = after;
-        earlier = Facts.of(before);
-        later = Facts.of(after);
+        this.earlier = earlier;
+        this.later = later;
     }
 
     Topology before() {
@@ -98,6 +98,10 @@ final class Delta {
 
     static String names(Collection<? extends Element> elements) {
         return Ranges.sorted(elements.stream().map(Element::name).toList());
+    }
+
+    static List<ElementId> elements(List<Node> nodes) {
+        return nodes.stream().map(Node::element).toList();
     }
 
     /// Returns `of n1 and n2`, or `of each host and of filer`.

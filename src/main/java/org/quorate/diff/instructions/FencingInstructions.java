@@ -24,7 +24,7 @@ record FencingInstructions(Delta delta) {
     private static final String HOST_MAP = "pcmk_host_map";
     private static final int MOST_NAMES = 4;
 
-    List<String> all() {
+    List<Instruction> all() {
         Map<String, List<Node>> nodesByMeans = new LinkedHashMap<>();
         List<Node> watched = new ArrayList<>();
         for (Node node : delta.later().nodes().all()) {
@@ -47,11 +47,12 @@ record FencingInstructions(Delta delta) {
                 coverDevicesAndLevels(node, devices);
             }
         }
-        List<String> sentences = new ArrayList<>();
-        nodesByMeans.forEach((means, nodes) -> sentences.add("Fence %s through %s".formatted(names(nodes), means)));
+        List<Instruction> sentences = new ArrayList<>();
+        nodesByMeans.forEach((means, nodes) -> sentences
+                .add(Instruction.about("Fence %s through %s".formatted(names(nodes), means), Delta.elements(nodes))));
         if (!watched.isEmpty()) {
             String how = delta.earlier().fencing().isByWatchdog() ? FenceDevices.WATCHDOG_AGENT : "diskless SBD";
-            sentences.add("Enable watchdog fencing for %s (%s)".formatted(names(watched), how));
+            sentences.add(Instruction.about("Enable watchdog fencing for %s (%s)".formatted(names(watched), how), Delta.elements(watched)));
         }
         sentences.addAll(ofOutlets());
         return sentences;
@@ -106,7 +107,7 @@ record FencingInstructions(Delta delta) {
         return Names.listed(Stream.concat(Stream.of("all cluster nodes"), named.stream()).toList(), MOST_NAMES);
     }
 
-    private List<String> ofOutlets() {
+    private List<Instruction> ofOutlets() {
         Sentences sentences = new Sentences();
         for (Changed<Primitive> device : delta.changed(Primitive.class)) {
             boolean isRemapped = !device.old().parameter(HOST_MAP).equals(device.now().parameter(HOST_MAP));

@@ -28,10 +28,11 @@ record NetworkInstructions(Delta delta) {
     /// @param path such as ` from sw-1 to sw-2`
     private record Work(String verb, String noun, String path, ElementId network) {}
 
-    List<String> ofCables() {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> ofCables() {
+        List<Instruction> sentences = new ArrayList<>();
         for (Network network : delta.added(Network.class)) {
-            sentences.add("Add the network " + network.name() + network.subnet().map(" (%s)"::formatted).orElse(""));
+            String subnet = network.subnet().map(" (%s)"::formatted).orElse("");
+            sentences.add(Instruction.adding("Add the network " + network.name() + subnet, List.of(network)));
             delta.cover(network.id());
         }
         sentences.addAll(ofSwitches());
@@ -41,7 +42,7 @@ record NetworkInstructions(Delta delta) {
                 addPorts(change, ports);
             }
         }
-        List<String> connections = ports.cover(delta, delta::ofOwners);
+        List<Instruction> connections = ports.cover(delta, delta::ofOwners);
         sentences.addAll(connections);
         Sentences bonds = new Sentences();
         for (Changed<Network> network : delta.changed(Network.class)) {
@@ -49,13 +50,13 @@ record NetworkInstructions(Delta delta) {
                 bonds.add("Bond the ports on", network.now(), "");
             }
         }
-        List<String> bonding = bonds.cover(delta, Delta::names);
+        List<Instruction> bonding = bonds.cover(delta, Delta::names);
         // A second port on a network implies its bond.
         sentences.addAll(connections.isEmpty() ? bonding : List.of());
         return sentences;
     }
 
-    private List<String> ofSwitches() {
+    private List<Instruction> ofSwitches() {
         Sentences sentences = new Sentences();
         Set<Set<ElementId>> linked = new HashSet<>();
         // Two switches can name each other. The newer one gets the sentence.
@@ -119,11 +120,12 @@ record NetworkInstructions(Delta delta) {
         return ports.stream().map(port -> new Cable(port.network(), port.through())).toList();
     }
 
-    List<String> ofCorosyncLinks() {
+    List<Instruction> ofCorosyncLinks() {
         Links links = delta.later().links();
-        List<String> sentences = new ArrayList<>();
+        List<Instruction> sentences = new ArrayList<>();
         for (int number = delta.earlier().links().count(); number < links.count(); number++) {
-            sentences.add("Add Corosync link " + number + links.network(number).map(id -> " on network " + delta.name(id)).orElse(""));
+            String network = links.network(number).map(id -> " on network " + delta.name(id)).orElse("");
+            sentences.add(Instruction.ofCluster("Add Corosync link " + number + network));
         }
         return sentences;
     }

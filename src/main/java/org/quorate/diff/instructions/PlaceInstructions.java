@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -29,26 +30,29 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.simulate.goal.search.MissingCapacity;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Ranges;
 
 /// Describes new sites and racks, and what is installed in them, moved or enlarged.
 record PlaceInstructions(Delta delta) {
 
-    List<String> ofSitesAndRacks() {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> ofSitesAndRacks() {
+        List<Instruction> sentences = new ArrayList<>();
         List<SiteLink> links = new ArrayList<>(delta.added(SiteLink.class));
         delta.cover(links);
         for (Site site : delta.added(Site.class)) {
             List<SiteLink> own = links.stream().filter(link -> ends(link).contains(site.id())).toList();
             links.removeAll(own);
             List<ElementId> others = own.stream().flatMap(link -> ends(link).stream()).filter(id -> !id.equals(site.id())).toList();
-            sentences.add("Add the site " + site.name() + (others.isEmpty() ? "" : ", linked to " + delta.namesOf(others)));
+            String linked = others.isEmpty() ? "" : ", linked to " + delta.namesOf(others);
+            sentences.add(Instruction.adding("Add the site " + site.name() + linked, List.of(site)));
             delta.cover(site.id());
         }
         for (SiteLink link : links) {
             boolean isSecond = delta.before().all(SiteLink.class).anyMatch(old -> ends(old).containsAll(ends(link)));
-            sentences.add("Add a %s site link between %s".formatted(isSecond ? "second" : "direct", delta.namesOf(ends(link))));
+            String text = "Add a %s site link between %s".formatted(isSecond ? "second" : "direct", delta.namesOf(ends(link)));
+            sentences.add(Instruction.adding(text, List.of(link)));
         }
         Sentences others = new Sentences();
         for (Changed<Site> site : delta.changed(Site.class)) {
@@ -56,8 +60,12 @@ record PlaceInstructions(Delta delta) {
                 others.add("Give", site.now(), " its own gateway to the clients");
             }
         }
-        delta.added(Rack.class).forEach(rack -> others.add("Add the rack", rack, delta.in(rack.site())));
         sentences.addAll(others.cover(delta, Delta::names));
+        for (List<Rack> racks : Groups.of(delta.added(Rack.class), Rack::site)) {
+            String noun = Count.form(racks.size(), "rack", "racks");
+            sentences.add(Instruction.adding("Add the %s %s%s".formatted(noun, Delta.names(racks), delta.in(racks.getFirst().site())), racks));
+            delta.cover(racks);
+        }
         return sentences;
     }
 
@@ -65,19 +73,21 @@ record PlaceInstructions(Delta delta) {
         return List.of(link.from(), link.to());
     }
 
-    List<String> ofEquipment() {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> ofEquipment() {
+        List<Instruction> sentences = new ArrayList<>();
         List<Node> nodes = delta.addedNodes();
         for (Node node : nodes) {
             Optional<Machine> machine = delta.after().find(node.machine(), Machine.class);
-            sentences.add("Add the %s %s%s".formatted(node.kind().term(), node.name(), machine.map(this::onMachine).orElse("")));
+            String text = "Add the %s %s%s".formatted(node.kind().term(), node.name(), machine.map(this::onMachine).orElse(""));
+            Stream<Machine> newMachine = machine.filter(each -> delta.isNew(each.id())).stream();
+            sentences.add(Instruction.adding(text, Stream.concat(delta.after().find(node.element()).stream(), newMachine).toList()));
             delta.cover(node.element());
             delta.after().named(RemoteNodeEntry.class, node.name()).map(RemoteNodeEntry::id).ifPresent(delta::cover);
             node.machine().ifPresent(delta::cover);
         }
         for (Equipment added : delta.added(Equipment.class)) {
             if (!delta.isCovered(added.id())) {
-                sentences.add("Add the %s %s%s".formatted(noun(added), added.name(), installed(added)));
+                sentences.add(Instruction.adding("Add the %s %s%s".formatted(noun(added), added.name(), installed(added)), List.of(added)));
                 delta.cover(added.id());
             }
         }
@@ -108,8 +118,8 @@ record PlaceInstructions(Delta delta) {
     }
 
     private String poweredBy(Equipment equipment) {
-        List<ElementId> sources = PowerInstructions.sources(equipment);
-        return sources.isEmpty() ? "" : ", powered by " + delta.namesOf(sources);
+        List<String> sources = PowerInstructions.sources(equipment).stream().map(new PowerInstructions(delta)::name).toList();
+        return sources.isEmpty() ? "" : ", powered by " + Ranges.sorted(sources);
     }
 
     private String onMachine(Machine machine) {
@@ -132,7 +142,7 @@ record PlaceInstructions(Delta delta) {
         return delta.in(equipment.place()) + poweredBy(equipment);
     }
 
-    private List<String> ofUpgrades() {
+    private List<Instruction> ofUpgrades() {
         Sentences upgrades = new Sentences();
         for (Changed<Host> host : delta.changed(Host.class)) {
             int memory = growth(host.old().memory(), host.now().memory());
@@ -144,12 +154,12 @@ record PlaceInstructions(Delta delta) {
                 upgrades.add("Add %s to".formatted(Count.of(cores, "CPU core")), host.now(), "");
             }
         }
-        List<String> ofHosts = upgrades.cover(delta, hosts -> (hosts.size() > 1 ? "each of " : "") + Delta.names(hosts));
+        List<Instruction> ofHosts = upgrades.cover(delta, hosts -> (hosts.size() > 1 ? "each of " : "") + Delta.names(hosts));
         return ofHosts.isEmpty() ? ofMemoryInUtilization() : ofHosts;
     }
 
     /// A design may state memory only as the utilization of its nodes, which then also has to be set.
-    private List<String> ofMemoryInUtilization() {
+    private List<Instruction> ofMemoryInUtilization() {
         Map<Integer, List<String>> nodesByAmount = new LinkedHashMap<>();
         for (Node node : delta.earlier().nodes().all()) {
             int memory = growth(memory(delta.earlier(), node), memory(delta.later(), node));
@@ -157,9 +167,9 @@ record PlaceInstructions(Delta delta) {
                 nodesByAmount.computeIfAbsent(memory, _ -> new ArrayList<>()).add(node.name());
             }
         }
-        List<String> sentences = new ArrayList<>();
-        nodesByAmount.forEach((memory, nodes) -> sentences.add(
-                "Add %s of memory to %s%s".formatted(new MemorySize(memory), nodes.size() > 1 ? "each of " : "", Ranges.sorted(nodes))));
+        List<Instruction> sentences = new ArrayList<>();
+        nodesByAmount.forEach((memory, nodes) -> sentences.add(Instruction.ofCluster(
+                "Add %s of memory to %s%s".formatted(new MemorySize(memory), nodes.size() > 1 ? "each of " : "", Ranges.sorted(nodes)))));
         return sentences;
     }
 
@@ -177,19 +187,20 @@ record PlaceInstructions(Delta delta) {
         return old.isPresent() && now.isPresent() ? now.get() - old.get() : 0;
     }
 
-    List<String> ofQuorumDevice() {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> ofQuorumDevice() {
+        List<Instruction> sentences = new ArrayList<>();
         for (QuorumDevice device : delta.added(QuorumDevice.class)) {
             String place = device.place().isPresent() ? delta.in(device.place()) : " in a separate location";
-            sentences.add("Add a quorum device (%s)%s".formatted(device.algorithm().orElse("ffsplit"), place));
+            String text = "Add a quorum device (%s)%s".formatted(device.algorithm().orElse("ffsplit"), place);
+            sentences.add(Instruction.adding(text, List.of(device)));
         }
         for (Changed<QuorumDevice> device : delta.changed(QuorumDevice.class)) {
             Optional<ElementId> place = device.now().place();
             boolean isOnSameHost = device.old().host().equals(device.now().host());
             if (!isOnSameHost) {
-                sentences.add("Run %s on a new qnetd host%s".formatted(device.now().name(), delta.in(place)));
+                sentences.add(Instruction.ofCluster("Run %s on a new qnetd host%s".formatted(device.now().name(), delta.in(place))));
             } else if (delta.isMoved(device) && delta.after().find(place, Machine.class).isEmpty()) {
-                sentences.add("Run the qnetd host %s%s".formatted(device.now().name(), delta.in(place)));
+                sentences.add(Instruction.ofCluster("Run the qnetd host %s%s".formatted(device.now().name(), delta.in(place))));
             }
         }
         delta.after().quorumDevice().ifPresent(device -> delta.cover(device.id()));

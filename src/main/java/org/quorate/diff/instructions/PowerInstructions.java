@@ -3,7 +3,9 @@ package org.quorate.diff.instructions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.diff.instructions.Delta.Changed;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Pdu;
@@ -15,23 +17,24 @@ import org.quorate.text.Groups;
 /// Describes new feeds and PDUs, further power supplies and moved power cords.
 record PowerInstructions(Delta delta) {
 
-    List<String> all() {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> all() {
+        List<Instruction> sentences = new ArrayList<>();
         List<Pdu> pdus = delta.added(Pdu.class);
         List<PowerFeed> feeds = delta.added(PowerFeed.class);
         for (PowerFeed feed : feeds) {
             List<Pdu> own = pdus.stream().filter(pdu -> pdu.feed().equals(Optional.of(feed.id()))).toList();
             String site = delta.after().all(Site.class).count() > 1 ? delta.in(feed.site()) : "";
-            sentences.add("Add " + title(feed) + site + (own.isEmpty() ? "" : " with " + counted(own)));
+            sentences.add(Instruction.adding("Add " + title(feed) + site + (own.isEmpty() ? "" : " with " + counted(own)),
+                    Stream.<Element>concat(Stream.of(feed), own.stream()).toList()));
         }
         List<Pdu> onOldFeeds = pdus.stream().filter(pdu -> pdu.feed().filter(delta::isNew).isEmpty()).toList();
         for (List<Pdu> alike : Groups.of(onOldFeeds, Pdu::feed)) {
             Optional<PowerFeed> feed = delta.after().find(alike.getFirst().feed(), PowerFeed.class);
-            sentences.add("Add " + counted(alike) + feed.map(each -> " on " + title(each)).orElse(""));
+            sentences.add(Instruction.adding("Add " + counted(alike) + feed.map(each -> " on " + title(each)).orElse(""), alike));
         }
         delta.cover(pdus);
         delta.cover(feeds);
-        sentences.addAll(ofCords(sentences.size() == 1 ? feeds : List.of()));
+        sentences.addAll(ofCords());
         return sentences;
     }
 
@@ -55,20 +58,18 @@ record PowerInstructions(Delta delta) {
     /// @param action the start of its sentence
     private record Cord(String action, Equipment owner, ElementId source) {}
 
-    /// @param justNamed the feed that the preceding sentence adds, if any
-    private List<String> ofCords(List<PowerFeed> justNamed) {
+    private List<Instruction> ofCords() {
         List<Cord> cords = new ArrayList<>();
         for (Changed<Equipment> change : delta.changed(Equipment.class)) {
             if (!delta.isMoved(change)) {
                 cords.addAll(cords(change.old(), change.now()));
             }
         }
-        List<String> sentences = new ArrayList<>();
+        List<Instruction> sentences = new ArrayList<>();
         for (List<Cord> alike : Groups.of(cords, cord -> List.of(cord.action(), feedOrSource(cord.source())))) {
             List<Equipment> owners = alike.stream().map(Cord::owner).distinct().toList();
-            ElementId feed = feedOrSource(alike.getFirst().source());
-            boolean isJustNamed = sentences.isEmpty() && justNamed.stream().anyMatch(each -> each.id().equals(feed));
-            sentences.add("%s %s to %s".formatted(alike.getFirst().action(), delta.ofOwners(owners), isJustNamed ? "it" : target(alike)));
+            String text = "%s %s to %s".formatted(alike.getFirst().action(), delta.ofOwners(owners), target(alike));
+            sentences.add(Instruction.changing(text, owners));
             delta.cover(owners);
         }
         return sentences;
@@ -107,6 +108,12 @@ record PowerInstructions(Delta delta) {
         List<String> outlets = first.owner().supplies().stream().filter(supply -> supply.source().equals(Optional.of(first.source())))
                 .flatMap(supply -> supply.outlet().stream()).toList();
         boolean namesOutlet = cords.size() == 1 && outlets.size() == 1;
-        return (namesOutlet ? "outlet %s of ".formatted(outlets.getFirst()) : "") + delta.name(first.source());
+        return (namesOutlet ? "outlet %s of ".formatted(outlets.getFirst()) : "") + name(first.source());
+    }
+
+    /// Names a power source. A new feed is called as in the sentence that adds it.
+    String name(ElementId source) {
+        return delta.after().find(source, PowerFeed.class).filter(_ -> delta.isNew(source)).map(PowerInstructions::title)
+                .orElse(delta.name(source));
     }
 }

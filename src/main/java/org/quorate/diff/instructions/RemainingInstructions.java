@@ -44,13 +44,13 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     private static final int MOST_VALUES = 3;
     private static final int LONGEST_VALUE = 40;
 
-    List<String> ofHardware() {
+    List<Instruction> ofHardware() {
         Stream<ObjectChange> hardware = open().filter(change -> change.key().type() == Type.HARDWARE);
         return hardware.map(RemainingInstructions::general).toList();
     }
 
-    List<String> ofConfiguration() {
-        List<String> sentences = new ArrayList<>(ofNewResources());
+    List<Instruction> ofConfiguration() {
+        List<Instruction> sentences = new ArrayList<>(ofNewResources());
         sentences.addAll(ofNewConstraints());
         sentences.addAll(ofReplicas());
         List<ObjectChange> settings = new ArrayList<>();
@@ -59,15 +59,16 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
             boolean hasSettings = change.kind() == Kind.CHANGED || change.key().name().isEmpty();
             (hasSettings && change.key().type() != Type.CONSTRAINT ? settings : others).add(change);
         }
-        Groups.of(others, change -> List.of(change.kind(), change.key().type())).forEach(alike -> sentences.add(general(alike)));
+        Groups.of(others, change -> List.of(change.kind(), change.key().type())).forEach(alike -> sentences.add(about(general(alike), alike)));
         sentences.addAll(ofSettings(settings));
         sentences.addAll(ofCorosync());
         return sentences;
     }
 
     /// Names every object that differs, for a difference that has no better description.
-    List<String> ofAnyObject() {
-        return changes.isEmpty() ? List.of("Update the design") : changes.stream().map(RemainingInstructions::general).toList();
+    List<Instruction> ofAnyObject() {
+        return changes.isEmpty() ? List.of(Instruction.ofCluster("Update the design"))
+                : changes.stream().map(RemainingInstructions::general).toList();
     }
 
     private Stream<ObjectChange> open() {
@@ -93,8 +94,12 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         return topology.cluster().sbd().map(Sbd::disks).orElse(List.of());
     }
 
-    private static String general(ObjectChange change) {
-        return verb(change) + " the " + change.title();
+    private static Instruction general(ObjectChange change) {
+        return about(verb(change) + " the " + change.title(), List.of(change));
+    }
+
+    private static Instruction about(String text, List<ObjectChange> changes) {
+        return Instruction.about(text, changes.stream().flatMap(change -> change.element().stream()).toList());
     }
 
     /// @param alike changes of one kind to objects of one type
@@ -115,8 +120,8 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         };
     }
 
-    private List<String> ofReplicas() {
-        List<String> sentences = new ArrayList<>();
+    private List<Instruction> ofReplicas() {
+        List<Instruction> sentences = new ArrayList<>();
         for (Changed<Clone> clone : delta.changed(Clone.class)) {
             List<String> oldNodes = clone.old().replicas().stream().map(Replica::node).toList();
             List<Replica> differing = Delta.without(clone.now().replicas(), clone.old().replicas());
@@ -124,27 +129,27 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
                 String nodes = Ranges.sorted(alike.stream().map(Replica::node).toList());
                 String mode = alike.getFirst().mode().map(each -> " (%s)".formatted(each.name().toLowerCase(Locale.ROOT))).orElse("");
                 String pattern = oldNodes.contains(alike.getFirst().node()) ? "Replicate %s to %s%s" : "Add a replica of %s on %s%s";
-                sentences.add(pattern.formatted(clone.now().name(), nodes, mode));
+                sentences.add(Instruction.changing(pattern.formatted(clone.now().name(), nodes, mode), List.of(clone.now())));
             }
         }
         return sentences;
     }
 
-    private List<String> ofNewResources() {
+    private List<Instruction> ofNewResources() {
         List<Resource> added = delta.added(Resource.class).stream().filter(each -> !delta.isCovered(each.id())).toList();
         delta.cover(added);
         List<Primitive> primitives = added.stream().filter(Primitive.class::isInstance).map(Primitive.class::cast).toList();
-        List<String> sentences = new ArrayList<>();
+        List<Instruction> sentences = new ArrayList<>();
         for (List<Primitive> alike : Groups.of(primitives, Primitive::agent)) {
             String noun = Count.form(alike.size(), "resource", "resources");
-            sentences.add("Add the %s %s %s".formatted(alike.getFirst().agent().type(), noun, Delta.names(alike)));
+            sentences.add(Instruction.adding("Add the %s %s %s".formatted(alike.getFirst().agent().type(), noun, Delta.names(alike)), alike));
         }
         if (primitives.isEmpty()) {
-            added.forEach(each -> sentences.add("Add the %s %s".formatted(Term.of(each).one(), each.name())));
+            added.forEach(each -> sentences.add(Instruction.adding("Add the %s %s".formatted(Term.of(each).one(), each.name()), List.of(each))));
         }
         List<String> dependents = coverConstraintsOf(added);
         if (!dependents.isEmpty()) {
-            sentences.add(sentences.removeLast() + ", with constraints for " + Ranges.sorted(dependents));
+            sentences.add(sentences.removeLast().followedBy(", with constraints for " + Ranges.sorted(dependents)));
         }
         return sentences;
     }
@@ -158,9 +163,9 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         return constraints.stream().flatMap(each -> each.resources().stream()).filter(name -> !names.contains(name)).toList();
     }
 
-    private List<String> ofNewConstraints() {
+    private List<Instruction> ofNewConstraints() {
         Set<String> newResources = delta.added(Resource.class).stream().map(Resource::name).collect(Collectors.toSet());
-        Map<String, List<String>> resourcesByPattern = new LinkedHashMap<>();
+        Map<String, List<Constraint>> constraintsByPattern = new LinkedHashMap<>();
         for (Constraint constraint : delta.added(Constraint.class)) {
             List<String> resources = constraint.resources();
             if (delta.isCovered(constraint.id()) || (!resources.isEmpty() && newResources.containsAll(resources))) {
@@ -168,14 +173,20 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
                 continue;
             }
             pattern(constraint).ifPresent(pattern -> {
-                String subject = constraint instanceof OrderConstraint order ? order.then() : resources.getFirst();
-                resourcesByPattern.computeIfAbsent(pattern, _ -> new ArrayList<>()).add(subject);
+                constraintsByPattern.computeIfAbsent(pattern, _ -> new ArrayList<>()).add(constraint);
                 delta.cover(constraint.id());
             });
         }
-        List<String> sentences = new ArrayList<>();
-        resourcesByPattern.forEach((pattern, resources) -> sentences.add(pattern.replace("{}", Ranges.sorted(resources))));
+        List<Instruction> sentences = new ArrayList<>();
+        constraintsByPattern.forEach((pattern, alike) -> {
+            String dependents = Ranges.sorted(alike.stream().map(RemainingInstructions::dependent).toList());
+            sentences.add(Instruction.changing(pattern.replace("{}", dependents), alike));
+        });
         return sentences;
+    }
+
+    private static String dependent(Constraint constraint) {
+        return constraint instanceof OrderConstraint order ? order.then() : constraint.resources().getFirst();
     }
 
     /// Returns the sentence for a constraint, with `{}` in place of its dependent resource.
@@ -202,17 +213,18 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     }
 
     /// Objects with the same new values share a sentence. So do many objects with different values for the same options.
-    private static List<String> ofSettings(List<ObjectChange> settings) {
-        List<String> sentences = new ArrayList<>();
+    private static List<Instruction> ofSettings(List<ObjectChange> settings) {
+        List<Instruction> sentences = new ArrayList<>();
         for (List<ObjectChange> sameOptions : Groups.of(settings, change -> List.of(change.key().type(), optionNames(change.values())))) {
             List<List<ObjectChange>> sameValues =
                     Groups.of(sameOptions, change -> change.values().stream().map(ValueChange::after).toList());
             if (sameValues.size() > 2) {
-                sentences.add("Change %s %s".formatted(optionNames(sameOptions.getFirst().values()), place("of", sameOptions)));
+                String text = "Change %s %s".formatted(optionNames(sameOptions.getFirst().values()), place("of", sameOptions));
+                sentences.add(about(text, sameOptions));
                 continue;
             }
             for (List<ObjectChange> alike : sameValues) {
-                sentences.addAll(ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)));
+                ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)).forEach(text -> sentences.add(about(text, alike)));
             }
         }
         return sentences;
@@ -256,9 +268,9 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     }
 
     /// Nodes, links and the quorum device have instructions of their own.
-    private List<String> ofCorosync() {
+    private List<Instruction> ofCorosync() {
         List<ValueChange> values = ValueChange.between(options(delta.before()), options(delta.after()));
-        return ofValues(values, "in corosync.conf", "from corosync.conf");
+        return ofValues(values, "in corosync.conf", "from corosync.conf").stream().map(Instruction::ofCluster).toList();
     }
 
     private static Map<ValueKey, String> options(Topology topology) {

@@ -25,11 +25,11 @@ final class Sentences {
     /// Returns the sentences, and marks their objects as covered.
     ///
     /// @param naming lists the objects of one sentence
-    List<String> cover(Delta delta, Function<List<Element>, String> naming) {
-        List<String> sentences = new ArrayList<>();
+    List<Instruction> cover(Delta delta, Function<List<Element>, String> naming) {
+        List<Instruction> sentences = new ArrayList<>();
         objects.forEach((frame, alike) -> {
             delta.cover(alike);
-            sentences.add(frame.start() + " " + naming.apply(alike) + frame.end());
+            sentences.add(Instruction.changing(frame.start() + " " + naming.apply(alike) + frame.end(), alike));
         });
         return sentences;
     }

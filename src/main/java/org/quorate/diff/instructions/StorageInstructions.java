@@ -14,7 +14,7 @@ import org.quorate.text.Names;
 /// Describes new volumes and SBD disks, mirrors with their witnesses, and moved disks.
 record StorageInstructions(Delta delta) {
 
-    List<String> all() {
+    List<Instruction> all() {
         Sentences sbdDisks = new Sentences();
         Sentences volumes = new Sentences();
         for (SharedStorage storage : delta.after().all(SharedStorage.class).toList()) {
@@ -28,7 +28,7 @@ record StorageInstructions(Delta delta) {
                 }
             }
         }
-        List<String> sentences = new ArrayList<>(volumes.cover(delta, Delta::names));
+        List<Instruction> sentences = new ArrayList<>(volumes.cover(delta, Delta::names));
         sentences.addAll(sbdDisks.cover(delta, arrays -> (arrays.size() > 1 ? "each of " : "") + Delta.names(arrays)));
         sentences.addAll(ofMovedDisks());
         return sentences;
@@ -56,7 +56,7 @@ record StorageInstructions(Delta delta) {
         }
     }
 
-    private List<String> ofMovedDisks() {
+    private List<Instruction> ofMovedDisks() {
         Sentences sentences = new Sentences();
         for (Changed<VirtualMachine> vm : delta.changed(VirtualMachine.class)) {
             List<ElementId> targets = Delta.without(vm.now().storage(), vm.old().storage());

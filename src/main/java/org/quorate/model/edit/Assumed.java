@@ -10,18 +10,31 @@ import org.quorate.text.Names;
 /// @param what a noun: `BMC address`
 public record Assumed(String what, String value) {
 
+    public static final String OUTLET = "outlet";
+    public static final String QUORUM_HOST = "qnetd host";
+    public static final String SBD_DISK = "SBD disk";
+
     public static Assumed quorumHost(String name) {
-        return new Assumed("qnetd host", name);
+        return new Assumed(QUORUM_HOST, name);
     }
 
     /// A sentence for each kind: `Assumed qnetd host: qnetd1.`
     public static Optional<String> said(List<Assumed> all) {
-        return all.isEmpty() ? Optional.empty()
-                : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all)).collect(Collectors.joining(" ")));
+        return said(all, 3);
     }
 
-    private static String said(String what, List<Assumed> all) {
+    /// The same without omitting a value.
+    public static Optional<String> inFull(List<Assumed> all) {
+        return said(all, all.size());
+    }
+
+    private static Optional<String> said(List<Assumed> all, int most) {
+        return all.isEmpty() ? Optional.empty()
+                : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all, most)).collect(Collectors.joining(" ")));
+    }
+
+    private static String said(String what, List<Assumed> all, int most) {
         return "Assumed %s: %s.".formatted(what,
-                Names.listed(all.stream().filter(each -> each.what.equals(what)).map(Assumed::value).toList(), 3));
+                Names.listed(all.stream().filter(each -> each.what.equals(what)).map(Assumed::value).distinct().toList(), most));
     }
 }

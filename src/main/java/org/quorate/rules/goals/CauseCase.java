@@ -2,6 +2,7 @@ package org.quorate.rules.goals;
 
 import java.util.List;
 import org.quorate.analysis.Facts;
+import org.quorate.model.FailureKind;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.simulate.goal.cause.CauseChain;
@@ -12,13 +13,13 @@ public final class CauseCase {
     private CauseCase() {
     }
 
-    /// @param isPowerFailure whether the failure is that of a feed, PDU or power supply
-    public static String of(Facts facts, CauseChain.Root root, boolean isPowerFailure) {
+    public static String of(Facts facts, CauseChain.Root root, FailureKind failure) {
+        boolean isPowerFailure = failure == FailureKind.POWER;
         return switch (root.kind()) {
             case QUORUM -> isPowerFailure ? "power" : "quorum";
             case PATH -> isPowerFailure ? "power" : "network";
             case DEPENDENCY -> isPowerFailure ? "power" : ofDependency(facts, root);
-            case NODES -> "placement";
+            case NODES -> ofLostNodes(failure);
             case WITNESS -> "witness";
             case PORT -> "port";
             case FENCING -> "fencing";
@@ -42,6 +43,16 @@ public final class CauseCase {
             case WAIT_FOR_ALL -> "wait-for-all";
             case START_CIRCLE -> "start-circle";
             case FAULT -> "fault";
+        };
+    }
+
+    /// A further node would depend on the same switch, array or feed.
+    private static String ofLostNodes(FailureKind failure) {
+        return switch (failure) {
+            case NETWORK -> "network";
+            case STORAGE -> "storage";
+            case POWER -> "power";
+            default -> "placement";
         };
     }
 

@@ -53,7 +53,7 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             Counterexample example =
                     new Counterexample(risks, cause.example().trial().replay(), error.or(() -> reported.among(others, known)));
             Problem problem =
-                    problem(cause).withCase(CauseCase.of(facts, cause.chain().root(), cause.example().kind() == FailureKind.POWER));
+                    problem(cause).withCase(CauseCase.of(facts, cause.chain().root(), cause.example().kind()));
             misses.add(new Miss(error.isPresent() ? problem.as(Severity.WARNING) : problem, example, cause.waiver()));
         }
         return misses;

@@ -68,7 +68,7 @@ public final class PowerCords {
         PowerSupply plugged = new PowerSupply(Optional.of(source), pdu.flatMap(each -> sources.freeOutlet(each, usual)));
         sources.occupy(plugged);
         plugged.outlet().ifPresent(outlet -> assumed
-                .add(new Assumed("outlet", "%s of %s for %s".formatted(outlet, pdu.orElseThrow().name(), equipment.name()))));
+                .add(new Assumed(Assumed.OUTLET, "%s of %s for %s".formatted(outlet, pdu.orElseThrow().name(), equipment.name()))));
         if (supply < supplies.size()) {
             supplies.set(supply, plugged);
         } else {

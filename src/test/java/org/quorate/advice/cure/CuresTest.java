@@ -14,6 +14,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.Rules;
 import org.quorate.rules.goals.CauseCase;
 import org.quorate.simulate.goal.GoalMiss;
@@ -27,7 +28,7 @@ class CuresTest {
     @ParameterizedTest
     @EnumSource(CauseChain.Kind.class)
     void eachCauseHasACureOrADecisionForTheOwner(CauseChain.Kind kind) {
-        String caseId = CauseCase.of(FACTS, new CauseChain.Root(kind, List.of()), false);
+        String caseId = CauseCase.of(FACTS, new CauseChain.Root(kind, List.of()), FailureKind.HOST);
 
         String sentence = Rules.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow();
 
@@ -41,7 +42,8 @@ class CuresTest {
             throws IOException {
         Design design = GoalCases.parsed(Files.readString(Path.of("src/test/resources/cases/advice/disk-in-host.yaml")));
 
-        String caseId = CauseCase.of(Facts.of(design.topology()), new CauseChain.Root(kind, List.of(lost)), isPowerFailure);
+        String caseId = CauseCase.of(Facts.of(design.topology()), new CauseChain.Root(kind, List.of(lost)),
+                isPowerFailure ? FailureKind.POWER : FailureKind.HOST);
 
         assertThat(caseId).isEqualTo(expected);
         assertThat(Rules.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow()).doesNotStartWith("Decide ");

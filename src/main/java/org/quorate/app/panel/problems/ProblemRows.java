@@ -210,7 +210,7 @@ final class ProblemRows {
         Meaning present = session.meaning();
         if (finding.has(Trait.ADVISED)) {
             Advisor advisor = new Advisor(now.checker(), present.design(), present.facts());
-            trying.run(() -> advisor.forFinding(finding, now.result().findings()), plan -> {
+            trying.run(() -> advisor.forFinding(finding, now.result().findings()).worded(), plan -> {
                 remedy.show(plan);
                 reveal();
             });

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import org.quorate.advice.Plan;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.finding.Severity;
@@ -28,8 +29,8 @@ public final class PlanLabels {
     public static List<Node> answer(Plan plan) {
         List<Node> labels = new ArrayList<>();
         plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary, "strong")));
-        if (plan.proposals().size() == 1) {
-            plan.proposals().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
+        if (plan.steps().size() == 1) {
+            plan.steps().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
                     .forEach(line -> labels.add(label(line)));
         }
         return labels;
@@ -38,14 +39,13 @@ public final class PlanLabels {
     /// Returns what [#answer] leaves out.
     public static List<Node> details(Plan plan) {
         List<Node> labels = new ArrayList<>();
-        boolean isNumbered = plan.proposals().size() > 1;
-        for (int i = 0; i < plan.proposals().size(); i++) {
-            Proposal proposal = plan.proposals().get(i);
+        boolean isNumbered = plan.steps().size() > 1;
+        for (int i = 0; i < plan.steps().size(); i++) {
+            PlanStep step = plan.steps().get(i);
             if (isNumbered) {
-                labels.add(Labels.wrapped((i + 1) + ". " + proposal.weakness().description()));
+                labels.add(Labels.wrapped((i + 1) + ". " + step.description()));
             }
-            plan.lines(proposal).stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(
-                    line)));
+            step.lines().stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
         }
         return labels;
     }

@@ -6,11 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.quorate.advice.Advice;
 import org.quorate.advice.Advisor;
-import org.quorate.advice.NoAdvice;
 import org.quorate.advice.Plan;
-import org.quorate.advice.Proposal;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal.Line;
 import org.quorate.advice.Proposal.Role;
 import org.quorate.analysis.Facts;
@@ -79,7 +77,7 @@ public final class ScenarioAdvice {
             Design design = session.design();
             Facts facts = session.facts();
             task = tasks.run("Searching for design improvements",
-                    _ -> new Advisor(checkers.apply(design), design, facts).forScenario(instants), found -> tell(hints(found)),
+                    _ -> hints(new Advisor(checkers.apply(design), design, facts).forScenario(instants)), this::tell,
                     failed -> tell(List.of(new Hint(List.of(new Line(Role.DETAIL, String.valueOf(failed.getMessage()))), Optional.empty()))));
         }
     }
@@ -92,12 +90,12 @@ public final class ScenarioAdvice {
     /// The cause of the only proposal is already among the consequences.
     private static List<Hint> hints(Plan plan) {
         List<Hint> hints = new ArrayList<>();
-        for (Proposal proposal : plan.proposals()) {
-            List<Line> lines = new ArrayList<>(plan.lines(proposal));
-            if (plan.proposals().size() > 1 || proposal instanceof NoAdvice) {
-                lines.addFirst(new Line(Role.DETAIL, proposal.weakness().description()));
+        for (PlanStep step : plan.steps()) {
+            List<Line> lines = new ArrayList<>(step.lines());
+            if (plan.steps().size() > 1 || step.cure().isEmpty()) {
+                lines.addFirst(new Line(Role.DETAIL, step.description()));
             }
-            hints.add(new Hint(lines, proposal instanceof Advice advice ? advice.element() : Optional.empty()));
+            hints.add(new Hint(lines, step.advice().stream().flatMap(each -> each.element().stream()).findFirst()));
         }
         plan.summary().ifPresent(summary -> hints.addFirst(new Hint(List.of(new Line(Role.DETAIL, summary)), Optional.empty())));
         return hints;

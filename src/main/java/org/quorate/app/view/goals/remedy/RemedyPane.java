@@ -96,10 +96,14 @@ public final class RemedyPane extends VBox {
         advisor.keptPlan().ifPresentOrElse(this::showPlan, () -> {
             showStatus(Plan.EMPTY, "Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
             search = Optional.of(tasks.run("Searching for a way to meet the goals",
-                    task -> advisor.forGoals(part -> tasks.foreground().execute(() -> showPart(part, task))), this::showPlan,
+                    task -> advisor.forGoals(part -> report(part.worded(), task)).worded(), this::showPlan,
                     failure -> showStatus(Plan.EMPTY, "The search failed: " + failure.getMessage(), searchAgain()))
                     .onUserCancel(this::showCancelled));
         });
+    }
+
+    private void report(Plan part, Progress task) {
+        tasks.foreground().execute(() -> showPart(part, task));
     }
 
     private void showPart(Plan part, Progress task) {

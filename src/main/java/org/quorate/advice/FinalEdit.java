@@ -1,0 +1,140 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.diff.instructions.Instructions;
+import org.quorate.model.edit.Assumed;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
+import org.quorate.text.Count;
+
+/// The difference between the design before some advice and the design after all of it, divided among the steps.
+///
+/// Each object and value is worded once, in its final state. What one step sets up and a later one replaces does not appear.
+final class FinalEdit {
+
+    static final String UNSAFE_MARK = " (unsafe)";
+
+    /// The share of one piece of advice, or of several if some have no instruction of their own left.
+    ///
+    /// @param manualWork one sentence for each thing to do
+    record Part(List<Advice> advice, Instructions instructions, List<String> manualWork, List<Assumed> assumed, List<Price> drawbacks) {
+
+        List<Price> dangers() {
+            return drawbacks.stream().filter(Price::isUnsafe).toList();
+        }
+
+        /// Installing hardware is unsafe only if the part does nothing else.
+        List<String> unsafeInstructions() {
+            List<String> configuration = instructions.configuration();
+            return dangers().isEmpty() ? List.of() : configuration.isEmpty() ? instructions.hardware() : configuration;
+        }
+
+        String label() {
+            return FinalEdit.label(instructions.all(), !dangers().isEmpty());
+        }
+    }
+
+    private final List<Advice> advice;
+    private final Instructions whole;
+    /// The difference that each piece of advice makes by itself.
+    private final List<Instructions> own;
+    private final List<Part> parts;
+
+    /// @param advice at least one piece, each for the result of the one before
+    FinalEdit(List<Advice> advice) {
+        this.advice = advice;
+        whole = instructions(start(), finished());
+        own = advice.size() == 1 ? List.of(whole) : advice.stream().map(Advice::instructions).toList();
+        parts = divide();
+    }
+
+    static Instructions instructions(CheckedDesign before, CheckedDesign after) {
+        return Instructions.between(before.design(), before.facts(), after.design(), after.facts());
+    }
+
+    CheckedDesign start() {
+        return advice.getFirst().before();
+    }
+
+    CheckedDesign finished() {
+        return advice.getLast().after();
+    }
+
+    List<Part> parts() {
+        return parts;
+    }
+
+    List<String> purchases() {
+        return NeededHardware.between(start().design().topology(), finished().design().topology());
+    }
+
+    /// Returns what to buy, and the watchdogs, which a supplier rarely has to deliver.
+    List<Proposal.Line> shoppingList() {
+        List<Proposal.Line> lines = new ArrayList<>();
+        List<String> purchases = purchases();
+        if (!purchases.isEmpty()) {
+            lines.add(Proposal.Line.buying(purchases));
+        }
+        long watchdogs = NeededHardware.watchdogs(start().design().topology(), finished().design().topology());
+        if (watchdogs > 0) {
+            lines.add(new Proposal.Line(Proposal.Role.PURCHASE,
+                    "Required, but built into most servers: %s.".formatted(Count.of(watchdogs, "watchdog"))));
+        }
+        return lines;
+    }
+
+    List<Assumed> assumed() {
+        return parts.stream().flatMap(part -> part.assumed().stream()).toList();
+    }
+
+    String label() {
+        return label(parts.stream().flatMap(part -> part.instructions().all().stream()).toList(),
+                advice.stream().anyMatch(Advice::isUnsafe));
+    }
+
+    private static String label(List<String> instructions, boolean isUnsafe) {
+        int more = instructions.size() - 1;
+        return instructions.getFirst() + (more == 0 ? "" : ", and " + Count.of(more, "more change")) + (isUnsafe ? UNSAFE_MARK : "");
+    }
+
+    /// Advice without a share joins the next part, or else the last one.
+    private List<Part> divide() {
+        List<Instructions> shares = whole.dividedAmong(own);
+        List<Integer> ends = new ArrayList<>(
+                IntStream.range(0, shares.size()).filter(i -> !shares.get(i).all().isEmpty()).mapToObj(i -> i + 1).toList());
+        ends.set(ends.size() - 1, advice.size());
+        AssumedValues values = new AssumedValues(advice);
+        Set<String> knownWork = new HashSet<>();
+        List<Part> result = new ArrayList<>();
+        int from = 0;
+        for (int to : ends) {
+            List<Advice> members = advice.subList(from, to);
+            Instructions instructions = Instructions.joined(shares.subList(from, to));
+            Stream<String> ofCures = IntStream.range(from, to).filter(i -> own.get(i).hasEffectOn(whole))
+                    .mapToObj(i -> advice.get(i).price().manualWork()).flatMap(List::stream);
+            List<String> work = Stream.concat(ofCures, instructions.manualWork().stream().map(text -> text + ".")).filter(knownWork::add)
+                    .toList();
+            result.add(new Part(members, instructions, work, values.of(members), drawbacks(members, to == advice.size())));
+            from = to;
+        }
+        return List.copyOf(result);
+    }
+
+    /// If a later step changes the work of an earlier one, only the finished design tells what is worse afterwards. An unsafe step keeps
+    /// its warning, because it can be applied without the later ones.
+    private List<Price> drawbacks(List<Advice> members, boolean isLast) {
+        Stream<Price> ofSteps = members.stream().flatMap(each -> each.price().drawbacks().stream());
+        boolean hasEarlierDrawbacks = advice.subList(0, advice.size() - 1).stream().anyMatch(each -> !each.price().drawbacks().isEmpty());
+        if (!hasEarlierDrawbacks || own.stream().allMatch(step -> whole.all().containsAll(step.all()))) {
+            return ofSteps.toList();
+        }
+        List<Price> ofPlan = isLast ? ChangeGuard.ofAdvice(start(), start(), finished()).prices() : List.of();
+        return Stream.concat(ofSteps.filter(Price::isUnsafe), ofPlan.stream().filter(price -> !price.isUnsafe())).toList();
+    }
+}

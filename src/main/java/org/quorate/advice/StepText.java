@@ -1,0 +1,81 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.advice.FinalEdit.Part;
+import org.quorate.advice.Proposal.Line;
+import org.quorate.advice.Proposal.Role;
+import org.quorate.model.edit.Assumed;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.safety.CheckedDesign;
+
+/// Words one step of a plan.
+record StepText(FinalEdit edit, Part part) {
+
+    List<Line> lines() {
+        List<Line> lines = new ArrayList<>();
+        List<Assumption> conditions = conditions();
+        List<Assumption> questions = conditions.stream().filter(each -> isAboutObjectOf(edit.start(), each)).toList();
+        for (AlikeConditions alike : AlikeConditions.of(questions)) {
+            lines.add(new Line(Role.QUESTION, "First specify the %s of %s. The advice holds only if %s."
+                    .formatted(alike.fact().label(), alike.objects(), alike.clause())));
+        }
+        if (edit.parts().size() == 1) {
+            lines.addAll(edit.shoppingList());
+        }
+        List<String> unsafe = part.unsafeInstructions();
+        for (String instruction : part.instructions().all()) {
+            lines.add(new Line(Role.CHANGE, instruction + (unsafe.contains(instruction) ? FinalEdit.UNSAFE_MARK : "") + "."));
+        }
+        part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
+        detail("Result", part.advice().stream().map(each -> each.promise().text()), lines);
+        List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
+        detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."), lines);
+        detail("Interruption", interruptions(), lines);
+        part.manualWork().forEach(work -> detail("Manual work", Stream.of(work), lines));
+        Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));
+        part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
+        detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
+        return lines;
+    }
+
+    static boolean isAboutObjectOf(CheckedDesign design, Assumption condition) {
+        return condition.object().filter(design.design().topology().elements()::contains).isPresent();
+    }
+
+    /// Returns those that no earlier step states.
+    private List<Assumption> conditions() {
+        List<Assumption> stated = conditions(edit.parts().subList(0, edit.parts().indexOf(part)));
+        return conditions(List.of(part)).stream().filter(each -> !stated.contains(each))
+                .filter(each -> each.object().isEmpty() || isAboutObjectOf(edit.finished(), each)).toList();
+    }
+
+    private static List<Assumption> conditions(List<Part> parts) {
+        return advice(parts).flatMap(each -> each.promise().conditions().stream()).distinct().toList();
+    }
+
+    /// The final edit is deployed once, so only the last step with an interruption names it.
+    private Stream<String> interruptions() {
+        List<Part> later = edit.parts().subList(edit.parts().indexOf(part) + 1, edit.parts().size());
+        List<String> repeated = advice(later).flatMap(each -> each.price().interruptions().stream()).toList();
+        return part.advice().stream().flatMap(each -> each.price().interruptions().stream()).filter(each -> !repeated.contains(each));
+    }
+
+    private static Stream<Advice> advice(List<Part> parts) {
+        return parts.stream().flatMap(each -> each.advice().stream());
+    }
+
+    private Stream<String> remainingHarm(Advice advice) {
+        return (advice.after() == edit.finished() ? advice.price().remainingHarm()
+                : advice.weakness().remainingHarm(advice.before().facts(), edit.finished().facts())).stream();
+    }
+
+    private static void detail(String label, Stream<String> sentences, List<Line> lines) {
+        List<String> distinct = sentences.distinct().toList();
+        if (!distinct.isEmpty()) {
+            lines.add(new Line(Role.DETAIL, label + ": " + String.join(" ", distinct)));
+        }
+    }
+}

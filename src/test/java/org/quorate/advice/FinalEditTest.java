@@ -1,0 +1,108 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.GoalCases;
+import org.quorate.compose.fencing.SbdDiskFencing;
+import org.quorate.model.Design;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.DesignCheck;
+import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.simulate.safety.CheckedDesign;
+
+/// The text and the tasks of a plan describe its finished design. The steps are given, so that they do not depend on the search.
+@Tag("wording")
+class FinalEditTest {
+
+    private static final String DRAFT = """
+            quorate: 6
+            goals: [{survive: [power]}]
+            topology:
+              feeds: [{name: mains}]
+              pdus: [{name: strip, feed: mains}]
+              switches: [{name: core, supplies: [{source: strip, outlet: 9}]}]
+              hosts: [{name: n1..n5, supplies: [{source: strip, outlet: "{n}"}]}]
+            cluster:
+              name: shop
+              nodes: [{node: n1..n5}]
+              resources: [{primitive: web, agent: "systemd:nginx"}]
+            """;
+    private static final String SECOND_SWITCH = DRAFT.replace("switches: [", "switches: [{name: spare, supplies: [{source: strip}]}, ");
+
+    private final CheckedDesign start = DesignCheck.of(Advise.CHECKER, GoalCases.parsed(DRAFT));
+    private final Symptom symptom = new GoalSymptom(start.goals().misses().getFirst());
+    private final Weakness weakness = new Weakness("mains fails.", symptom.explain(start.facts()).cause(), List.of(symptom));
+    private final List<Advice> steps = new ArrayList<>();
+
+    private Design step(Design result, Assumed... assumed) {
+        CheckedDesign before = steps.isEmpty() ? start : steps.getLast().after();
+        steps.add(new Advice(weakness, List.of(), Edit.of("Change", _ -> result).assuming(List.of(assumed)), Optional.empty(),
+                new Promise("It works.", List.of(), List.of(), true, Optional.empty()),
+                new AdvicePrice(List.of(), List.of(), List.of("Do the work of step %d.".formatted(steps.size() + 1)), List.of(),
+                        Optional.empty()),
+                before, before.after(result)));
+        return result;
+    }
+
+    private List<List<String>> changes() {
+        return new Plan(steps, true).steps().stream()
+                .map(step -> step.lines().stream().filter(line -> line.role() == Proposal.Role.CHANGE).map(Proposal.Line::text).toList())
+                .toList();
+    }
+
+    private List<String> tasks() {
+        return new Plan(steps, true).edit().orElseThrow().apply(start.design()).info().outside();
+    }
+
+    private static Design withSecondFeed(String design) {
+        return GoalCases.parsed(design.replace("feeds: [", "feeds: [{name: ups}, ").replace("pdus: [", "pdus: [{name: bar, feed: ups}, ")
+                .replace("outlet: \"{n}\"}", "outlet: \"{n}\"}, {source: bar, outlet: \"{n}\"}"));
+    }
+
+    @Test
+    void aNewSwitchIsPluggedInOnceAndEveryOutletIsNamed() {
+        step(GoalCases.parsed(SECOND_SWITCH), new Assumed(Assumed.OUTLET, "8 of strip for spare"));
+        step(withSecondFeed(SECOND_SWITCH.replace("{source: strip}", "{source: bar, outlet: 20}")));
+
+        assertThat(changes()).containsExactly(List.of("Add the feed ups with a PDU (bar).", "Add the switch spare, powered by bar."),
+                List.of("Connect a second power supply of each host to bar."));
+        assertThat(String.join(" ", tasks())).containsOnlyOnce("Buy ").contains("Assumed outlets of bar: ", "20 for spare",
+                "1 to 5 for n1 to n5").doesNotContain("strip", "maintenance window");
+    }
+
+    @Test
+    void onlyAnExistingSwitchNeedsAMaintenanceWindow() {
+        step(GoalCases.parsed(SECOND_SWITCH));
+        step(withSecondFeed(SECOND_SWITCH.replace("{source: strip}", "{source: bar}").replace("strip, outlet: 9", "bar, outlet: 9")));
+
+        assertThat(tasks()).filteredOn(task -> task.contains("maintenance window"))
+                .containsExactly("Move the only power cord of core in a maintenance window.");
+    }
+
+    @Test
+    void disklessSbdThatDisksReplaceIsNotMentioned() {
+        Design diskless = step(new FencingBuilder(start.design()).addWatchdog(start.facts().nodes().all()).build(),
+                new Assumed(Assumed.SBD_DISK, "/dev/replaced"));
+        assertThat(changes().getFirst()).anyMatch(text -> text.contains("diskless SBD"));
+        step(SbdDiskFencing.added(diskless, List.of("/dev/sdb"), List.of("n1", "n2", "n3", "n4", "n5")));
+
+        assertThat(changes()).singleElement().asString().contains("through the SBD disk").doesNotContain("watchdog");
+        assertThat(String.join(" ", tasks())).containsOnlyOnce("Install sbd on n1 to n5.").doesNotContain("/dev/replaced");
+        assertThat(tasks().getFirst()).as("most servers have a watchdog").isEqualTo("Buy 1 SBD LUN.");
+    }
+
+    @Test
+    void aStepThatIsUndoneLeavesNoWork() {
+        step(GoalCases.parsed(SECOND_SWITCH));
+        step(withSecondFeed(DRAFT));
+
+        assertThat(changes()).singleElement().asString().doesNotContain("spare");
+        assertThat(tasks()).contains("Do the work of step 2.").doesNotContain("Do the work of step 1.");
+    }
+}
