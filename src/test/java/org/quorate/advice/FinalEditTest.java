@@ -98,6 +98,15 @@ class FinalEditTest {
     }
 
     @Test
+    void aNewNodeIsNamedAmongThoseThatTheSbdDiskFences() {
+        Design larger = step(GoalCases.parsed(DRAFT.replace("name: n1..n5", "name: n1..n6").replace("resources: [",
+                "resources: [{primitive: n6, agent: \"ocf:pacemaker:remote\"}, ")));
+        step(SbdDiskFencing.added(larger, List.of("/dev/sdb"), List.of("n1", "n2", "n3", "n4", "n5", "n6")));
+
+        assertThat(changes().getLast()).anyMatch(text -> text.startsWith("Fence all cluster nodes and n6 through the SBD disk"));
+    }
+
+    @Test
     void aStepThatIsUndoneLeavesNoWork() {
         step(GoalCases.parsed(SECOND_SWITCH));
         step(withSecondFeed(DRAFT));

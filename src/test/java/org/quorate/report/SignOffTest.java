@@ -78,7 +78,7 @@ class SignOffTest {
 
         assertThat(report).contains("Ready for acceptance tests 1 of 1 service meets", "Required decisions None.", "Design accepted",
                 "Promised: shop recovers within 120 s from host failures.", "until repair after network and storage failures",
-                "Goal: shop is available again within 120 s.");
+                "Goal: shop is available again within 120 s.", "Accepted risks None.");
         assertThat(section(report, "Outages that no goal covers")).contains("sw-san", "shop stops");
         assertThat(section(report, "Tolerated failures")).doesNotContain("sw-san");
     }
@@ -98,7 +98,8 @@ class SignOffTest {
 
         assertThat(accepted).contains("Ready for acceptance tests", "within 120 s from host failures.", "Required decisions None.");
         assertThat(section(accepted, "Accepted risks")).containsSubsequence("sw-san", "shop stops", "A switch is ordered Kim 2031-01-01");
-        assertThat(expired).contains("Not ready: 1 of 1 service misses a goal").doesNotContain("Design accepted", "A switch is ordered");
+        assertThat(expired).contains("Not ready: 1 of 1 service misses a goal").doesNotContain("Design accepted", "Accepted risks",
+                "A switch is ordered");
         assertThat(section(expired, "Required decisions")).contains("sw-san", "Goal: survive any network failure within 120 s.");
     }
 

@@ -47,6 +47,7 @@ record FencingInstructions(Delta delta) {
                 coverDevicesAndLevels(node, devices);
             }
         }
+        includeNewNodes(nodesByMeans);
         List<Instruction> sentences = new ArrayList<>();
         nodesByMeans.forEach((means, nodes) -> sentences
                 .add(Instruction.about("Fence %s through %s".formatted(names(nodes), means), Delta.elements(nodes))));
@@ -56,6 +57,16 @@ record FencingInstructions(Delta delta) {
         }
         sentences.addAll(ofOutlets());
         return sentences;
+    }
+
+    /// A list of the existing nodes alone would suggest that a new one is left out.
+    private void includeNewNodes(Map<String, List<Node>> nodesByMeans) {
+        for (Node node : delta.addedNodes()) {
+            List<FenceDevice> disks = addedDevices(node).stream().filter(device -> device.agent() == FenceAgent.SBD).toList();
+            if (!disks.isEmpty()) {
+                Optional.ofNullable(nodesByMeans.get(means(node, disks))).ifPresent(nodes -> nodes.add(node));
+            }
+        }
     }
 
     /// An existing device that reaches the node only through its new parameters is described by those.

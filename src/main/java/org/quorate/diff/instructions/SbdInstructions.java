@@ -39,12 +39,12 @@ record SbdInstructions(Delta delta) {
         List<Instruction> work = new ArrayList<>();
         if (delta.later().software().isOfFamily("rhel").orElse(true)) {
             add(work, nodes.stream().filter(node -> virtual.contains(node) || remote.contains(node)).toList(),
-                    "On RHEL, confirm that Red Hat supports SBD on %s (article 2800691)");
+                    "On RHEL, confirm that Red Hat supports SBD on %s (article 2800691): it restricts software watchdogs");
         }
         add(work, virtual.stream().filter(this::isOnVmware).toList(),
                 "Check that SBD suits %s: VMware's watchdog needs vSphere 7, and can be late while a VM is paused or migrates");
         add(work, Delta.without(nodes, virtual), "Run 'sbd query-watchdog' on %s, and buy a watchdog only for a server that has none");
-        add(work, virtual, "Add a virtual watchdog to %s");
+        add(work, virtual, "Give %s a virtual watchdog");
         add(work, nodes, "Install sbd on %s");
         add(work, remote, "Enable sbd_remote on %s, or resources can run twice");
         return work;
