@@ -8,12 +8,10 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
-import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Describes the work on the devices that second ports need. No export configures it.
 final class Bonding {
-
-    private static final int NAMED = 4;
 
     private Bonding() {
     }
@@ -26,7 +24,7 @@ final class Bonding {
             List<String> devices = after.all(PhysicalElement.class).filter(device -> hasNewPort(device, network, before.topology()))
                     .map(Element::name).toList();
             if (!devices.isEmpty()) {
-                result = result.needing(work(network, Names.listed(devices, NAMED), after));
+                result = result.needing(work(network, Ranges.all(devices), after));
             }
         }
         return result;
