@@ -19,7 +19,8 @@ public final class Plan {
 
     private final List<Proposal> proposals;
     private final boolean isComplete;
-    private final Lazy<Optional<FinalEdit>> finalEdit = new Lazy<>(() -> Optional.of(advice()).filter(all -> !all.isEmpty()).map(FinalEdit::new));
+    private final Lazy<Optional<FinalEdit>> finalEdit = new Lazy<>(() -> Optional.of(advice()).filter(all -> !all.isEmpty()).map(
+            FinalEdit::new));
     private final Lazy<List<PlanStep>> steps = new Lazy<>(this::wordSteps);
 
     /// @param isComplete false if further weaknesses are still to be treated
@@ -84,7 +85,8 @@ public final class Plan {
 
     /// Returns all changes and their tasks as one edit; empty if there is no advice.
     public Optional<Edit> edit() {
-        return finalEdit.get().map(edit -> Edit.of(edit.label(), design -> withOpenWork(cures(advice()).apply(design))).assuming(edit.assumed()));
+        return finalEdit.get().map(edit -> Edit.of(edit.label(), design -> withOpenWork(cures(advice()).apply(design))).assuming(edit
+                .assumed()));
     }
 
     /// Saves the purchases, the manual work and any risk as tasks of a design that has all changes.

@@ -32,7 +32,8 @@ record StepText(FinalEdit edit, Part part) {
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         detail("Result", part.advice().stream().map(each -> each.promise().text()), lines);
         List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
-        detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."), lines);
+        detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
+                lines);
         detail("Interruption", interruptions(), lines);
         part.manualWork().forEach(work -> detail("Manual work", Stream.of(work), lines));
         Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));

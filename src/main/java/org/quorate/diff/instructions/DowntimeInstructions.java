@@ -18,7 +18,8 @@ record DowntimeInstructions(Delta delta) {
                         .orElse("Move %s in a maintenance window, because it is off during the move".formatted(old.name()));
                 work.add(Instruction.changing(text, List.of(old)));
             } else if (losesOnlyCord(change)) {
-                work.add(Instruction.changing("Move the only power cord of %s in a maintenance window".formatted(old.name()), List.of(old)));
+                work.add(Instruction.changing("Move the only power cord of %s in a maintenance window".formatted(old.name()), List.of(
+                        old)));
             }
         }
         return work;

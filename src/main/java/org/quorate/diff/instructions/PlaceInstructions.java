@@ -63,7 +63,8 @@ record PlaceInstructions(Delta delta) {
         sentences.addAll(others.cover(delta, Delta::names));
         for (List<Rack> racks : Groups.of(delta.added(Rack.class), Rack::site)) {
             String noun = Count.form(racks.size(), "rack", "racks");
-            sentences.add(Instruction.adding("Add the %s %s%s".formatted(noun, Delta.names(racks), delta.in(racks.getFirst().site())), racks));
+            sentences.add(Instruction.adding("Add the %s %s%s".formatted(noun, Delta.names(racks), delta.in(racks.getFirst().site())),
+                    racks));
             delta.cover(racks);
         }
         return sentences;

@@ -59,7 +59,8 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
             boolean hasSettings = change.kind() == Kind.CHANGED || change.key().name().isEmpty();
             (hasSettings && change.key().type() != Type.CONSTRAINT ? settings : others).add(change);
         }
-        Groups.of(others, change -> List.of(change.kind(), change.key().type())).forEach(alike -> sentences.add(about(general(alike), alike)));
+        Groups.of(others, change -> List.of(change.kind(), change.key().type())).forEach(alike -> sentences.add(about(general(alike),
+                alike)));
         sentences.addAll(ofSettings(settings));
         sentences.addAll(ofCorosync());
         return sentences;
@@ -142,10 +143,12 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         List<Instruction> sentences = new ArrayList<>();
         for (List<Primitive> alike : Groups.of(primitives, Primitive::agent)) {
             String noun = Count.form(alike.size(), "resource", "resources");
-            sentences.add(Instruction.adding("Add the %s %s %s".formatted(alike.getFirst().agent().type(), noun, Delta.names(alike)), alike));
+            sentences.add(Instruction.adding("Add the %s %s %s".formatted(alike.getFirst().agent().type(), noun, Delta.names(alike)),
+                    alike));
         }
         if (primitives.isEmpty()) {
-            added.forEach(each -> sentences.add(Instruction.adding("Add the %s %s".formatted(Term.of(each).one(), each.name()), List.of(each))));
+            added.forEach(each -> sentences.add(Instruction.adding("Add the %s %s".formatted(Term.of(each).one(), each.name()), List.of(
+                    each))));
         }
         List<String> dependents = coverConstraintsOf(added);
         if (!dependents.isEmpty()) {
@@ -224,7 +227,8 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
                 continue;
             }
             for (List<ObjectChange> alike : sameValues) {
-                ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)).forEach(text -> sentences.add(about(text, alike)));
+                ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)).forEach(text -> sentences.add(about(text,
+                        alike)));
             }
         }
         return sentences;

@@ -30,7 +30,8 @@ public record Assumed(String what, String value) {
 
     private static Optional<String> said(List<Assumed> all, int most) {
         return all.isEmpty() ? Optional.empty()
-                : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all, most)).collect(Collectors.joining(" ")));
+                : Optional.of(all.stream().map(Assumed::what).distinct().map(what -> said(what, all, most)).collect(Collectors.joining(
+                        " ")));
     }
 
     private static String said(String what, List<Assumed> all, int most) {
