@@ -44,10 +44,16 @@ final class Fen51NotByOneSource implements Rule {
         facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST)
                 .filter(node -> facts.fencing().levels(node.name()).size() < 2 && facts.fencing().isCovered(node))
                 .forEach(node -> only(facts, node).ifPresent(source -> stuck.computeIfAbsent(source, _ -> new ArrayList<>()).add(node)));
-        return Stream.concat(byOneUnit(facts), stuck.entrySet().stream().map(entry -> Problem.of("%s cannot be fenced while %s is down."
-                .formatted(Names.listed(entry.getValue().stream().map(Node::name).toList(), 3), entry.getKey()),
-                Stream.concat(Stream.of(entry.getKey().element()), entry.getValue().stream().map(Node::element)).toList())
-                .because(IMPACT)));
+        return Stream.concat(byOneUnit(facts), stuck.entrySet().stream().map(entry -> problem(facts, entry.getKey(), entry.getValue())));
+    }
+
+    private static Problem problem(Facts facts, FailureDomain source, List<Node> nodes) {
+        String names = Names.listed(nodes.stream().map(Node::name).toList(), 3);
+        Problem problem = Problem.of("%s cannot be fenced while %s is down.".formatted(names, source),
+                Stream.concat(Stream.of(source.element()), nodes.stream().map(Node::element)).toList()).because(IMPACT);
+        boolean usesBmc = nodes.stream().flatMap(node -> facts.fencing().covering(node.name()))
+                .anyMatch(device -> device.agent() == FenceAgent.CONTROLLER);
+        return problem.withCase(usesBmc ? "bmc" : "other");
     }
 
     /// A PDU of which a CIB knows the fence device alone. What it does not feed goes on running.
@@ -66,7 +72,7 @@ final class Fen51NotByOneSource implements Rule {
                 .map(entry -> Problem.of("%s cannot be fenced while the PDU of %s is down.".formatted(
                         Names.listed(entry.getValue().stream().map(Node::name).toList(), 3), entry.getKey().name()),
                         Stream.concat(Stream.of(entry.getKey().primitive().id()), entry.getValue().stream().map(Node::element)).toList())
-                        .because(IMPACT));
+                        .because(IMPACT).withCase("other"));
     }
 
     /// the smallest thing without which a node goes on running and can no longer be fenced

@@ -25,8 +25,8 @@ class Fen51NotByOneSourceTest {
 
     @Test
     void theControllerHasOneSourceOfItsOwn() {
-        RuleVerdict.of(rule, controllerOn("pdu-a")).finds(on("pdu-a", "node1"));
-        RuleVerdict.of(rule, controllerOn("B")).finds(on("B", "node1"));
+        RuleVerdict.of(rule, controllerOn("pdu-a")).finds(on("pdu-a", "node1").ofCase("bmc"));
+        RuleVerdict.of(rule, controllerOn("B")).finds(on("B", "node1").ofCase("bmc"));
     }
 
     @Test
@@ -37,7 +37,7 @@ class Fen51NotByOneSourceTest {
     @Test
     void onePduOfWhichOnlyTheCibTells() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2"))
-                .finds(on("pdu", "node1", "node2"));
+                .finds(on("pdu", "node1", "node2").ofCase("other"));
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("pdu", "fence_apc_snmp", "node1", "node2")).findsNothing();
     }
 }
