@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -20,6 +21,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
@@ -37,7 +39,6 @@ final class ErasedFacts {
     private static final String LOCATION = "the location";
     private static final String POWER = "a power source";
     private static final String ADDRESS = "an address";
-    private static final String VOLUME = "a volume";
     private static final String NETWORKS = "the networks";
 
     private ErasedFacts() {
@@ -56,8 +57,10 @@ final class ErasedFacts {
             if (later.isEmpty() && earlier instanceof PhysicalElement) {
                 erased.add(earlier.name());
             } else if (later.isPresent() && !later.get().equals(earlier)) {
-                lost(earlier, later.get(), before).stream().filter(fact -> !fact.equals(VOLUME) || volumes(after) < volumes(before))
-                        .forEach(fact -> erased.add(fact + " of " + earlier.name()));
+                lost(earlier, later.get(), before).forEach(fact -> erased.add(fact + " of " + earlier.name()));
+                if (earlier instanceof SharedStorage storage && losesVolume(storage, before, after)) {
+                    erased.add("a volume of " + storage.name());
+                }
             }
         }
         return erased.isEmpty() ? List.of()
@@ -65,9 +68,25 @@ final class ErasedFacts {
                         "The design would no longer specify %s.".formatted(Names.listed(List.copyOf(erased), NAMED))));
     }
 
-    /// A volume can move to another storage.
-    private static int volumes(Topology topology) {
-        return topology.all(SharedStorage.class).mapToInt(storage -> storage.luns().size()).sum();
+    /// A volume can move to another storage, if it keeps its name or its device.
+    private static boolean losesVolume(SharedStorage storage, Topology before, Topology after) {
+        List<Lun> arrived = new ArrayList<>(after.all(SharedStorage.class).flatMap(each -> each.luns().stream()).toList());
+        before.all(SharedStorage.class).flatMap(each -> kept(each, after).stream()).forEach(arrived::remove);
+        List<Lun> kept = kept(storage, after);
+        return storage.luns().stream().filter(lun -> !kept.contains(lun))
+                .anyMatch(lun -> arrived.stream().noneMatch(other -> areSame(lun, other)));
+    }
+
+    /// Returns the volumes that a storage still has unchanged.
+    private static List<Lun> kept(SharedStorage storage, Topology after) {
+        List<Lun> later = after.find(storage.id(), SharedStorage.class).map(SharedStorage::luns).orElse(List.of());
+        return storage.luns().stream().filter(later::contains).toList();
+    }
+
+    /// A moved volume gets a number if its name is taken.
+    private static boolean areSame(Lun one, Lun other) {
+        return other.name().matches(Pattern.quote(one.name()) + "(-\\d+)?") ||
+                (one.device().isPresent() && one.device().equals(other.device()));
     }
 
     private static List<String> lost(Element earlier, Element later, Topology before) {
@@ -97,10 +116,7 @@ final class ErasedFacts {
         switch (element) {
             case Host host -> host.controller().ifPresent(bmc -> addBmc(bmc, facts));
             case VirtualMachine vm -> vm.storage().forEach(_ -> facts.add("the storage"));
-            case SharedStorage storage -> {
-                storage.ports().forEach(port -> addPort(port, facts));
-                storage.luns().forEach(_ -> facts.add(VOLUME));
-            }
+            case SharedStorage storage -> storage.ports().forEach(port -> addPort(port, facts));
             case Switch device -> {
                 device.uplinks().forEach(_ -> facts.add("an uplink"));
                 device.networks().stream().findAny().ifPresent(_ -> facts.add(NETWORKS));
