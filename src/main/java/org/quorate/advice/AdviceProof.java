@@ -9,9 +9,11 @@ import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
 import org.quorate.advice.cure.FixDoubt;
+import org.quorate.advice.cure.FixSideEffect;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.Part;
 import org.quorate.diff.Interruptions;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -79,6 +81,18 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
             StepSymptom.in(WhatIf.of(changed.facts()), instants).stream().filter(each -> !known.contains(each)).forEach(revealed::add);
         }
         return revealed;
+    }
+
+    /// Adds the automatic fix of the error for which a change was rejected.
+    Optional<ChangedDesign> withoutSideEffect(ChangedDesign changed, Price objection) {
+        Finding error = objection.finding().filter(each -> objection.kind() == Price.Kind.ERROR && !each.fixes().isEmpty()).orElse(null);
+        if (error == null) {
+            return Optional.empty();
+        }
+        Cure cure = new FixSideEffect(error);
+        Diagnosis original = weakness.symptoms().getFirst().explain(unchanged.facts());
+        return cure.against(trouble(changed, original)).stream().findFirst()
+                .flatMap(candidate -> changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))));
     }
 
     /// Completes advice that leaves a verdict unknown, if automatic fixes make it certain.

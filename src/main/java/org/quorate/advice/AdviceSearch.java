@@ -1,6 +1,7 @@
 package org.quorate.advice;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -33,11 +34,15 @@ final class AdviceSearch {
 
     private static final int MOST_CHANGES = 6;
     private static final int MOST_TRIALS = 250;
+    /// A search that has found nothing spends these on combinations of standard designs, which cost too much to come up earlier.
+    private static final int LAST_TRIALS = 40;
     private static final int MOST_PROOFS = 16;
     /// The complete search finds the symptoms that are not replayed.
     private static final int MOST_REPLAYED = 60;
     private static final Comparator<Attempt> CHEAPEST_FIRST =
             Comparator.comparing(Attempt::cost, Cost.ORDER).thenComparingInt(Attempt::number);
+    private static final Comparator<Attempt> STANDARD_FIRST = Comparator.comparing((Attempt attempt) -> attempt.cost().isUnsafe())
+            .thenComparingLong(attempt -> attempt.otherChanges() - attempt.standardDesigns()).thenComparing(CHEAPEST_FIRST);
 
     /// @param later the symptoms after the one that the change is for
     private record Attempt(ChangedDesign from, Symptom symptom, Diagnosis diagnosis, List<Symptom> later, Change change, Cost cost,
@@ -45,6 +50,16 @@ final class AdviceSearch {
 
         boolean isStandardDesignAlone() {
             return from.changes().isEmpty() && change.cure() instanceof StandardDesign && !change.isWayRound() && !cost.isUnsafe();
+        }
+
+        long standardDesigns() {
+            return Stream.concat(from.changes().stream(), Stream.of(change))
+                    .filter(each -> each.cure() instanceof StandardDesign && !each.isWayRound()).map(each -> each.cure().getClass())
+                    .distinct().count();
+        }
+
+        long otherChanges() {
+            return from.changes().size() + 1 - standardDesigns();
         }
 
         boolean combinesPurchases() {
@@ -76,7 +91,7 @@ final class AdviceSearch {
 
     Proposal run() {
         enqueue(ChangedDesign.of(unchanged), weakness.symptoms());
-        while (!queue.isEmpty() && trials < MOST_TRIALS && proofs < MOST_PROOFS) {
+        while (!queue.isEmpty() && trials < MOST_TRIALS + (fallback.isEmpty() ? LAST_TRIALS : 0) && proofs < MOST_PROOFS) {
             Attempt next = removeNext();
             if (next.cost().isUnsafe() && fallback.isPresent()) {
                 break;
@@ -89,13 +104,17 @@ final class AdviceSearch {
         return fallback.isPresent() ? fallback.get() : obstacles.noAdvice(queue.isEmpty());
     }
 
-    /// Takes the cheapest attempt. But each standard design is tried alone before small purchases are combined.
     private Attempt removeNext() {
-        Attempt cheapest = queue.element();
-        Attempt next = cheapest.combinesPurchases()
-                ? queue.stream().filter(Attempt::isStandardDesignAlone).min(CHEAPEST_FIRST).orElse(cheapest) : cheapest;
+        Attempt next = trials < MOST_TRIALS ? cheapest() : Collections.min(queue, STANDARD_FIRST);
         queue.removeIf(each -> each == next);
         return next;
+    }
+
+    /// Returns the cheapest attempt. But each standard design is tried alone before small purchases are combined.
+    private Attempt cheapest() {
+        Attempt cheapest = queue.element();
+        return cheapest.combinesPurchases() ? queue.stream().filter(Attempt::isStandardDesignAlone).min(CHEAPEST_FIRST).orElse(cheapest)
+                : cheapest;
     }
 
     /// @param symptoms found by a complete search of the design
@@ -165,7 +184,7 @@ final class AdviceSearch {
             }
             design = cured.get();
         }
-        return prove(design);
+        return prove(design, attempt);
     }
 
     /// Applies the same cure to another object with the same weakness, such as the next host with one power supply.
@@ -180,14 +199,32 @@ final class AdviceSearch {
                 .filter(next -> next.isUnsafe() == design.isUnsafe() && symptom.replay(next.facts()).isEmpty()).findFirst();
     }
 
-    private Optional<Advice> prove(ChangedDesign changed) {
+    /// Whether a setting has left its symptom as it was. Only a proof shows that for a miss that follows from a finding or from sizes.
+    private static boolean isUseless(Attempt attempt, ChangedDesign changed, List<Symptom> open) {
+        Symptom symptom = attempt.symptom();
+        boolean isSetting = attempt.change().candidates().getFirst().effort().compareTo(Candidate.Effort.CONFIGURATION) <= 0;
+        if (!isSetting || attempt.change().cure().enablesOthers() || symptom.replay(attempt.from().facts()).isPresent()) {
+            return false;
+        }
+        return open.stream().filter(each -> each.key().equals(symptom.key())).limit(1)
+                .anyMatch(same -> !same.explain(changed.facts()).isProgressFrom(attempt.diagnosis()));
+    }
+
+    private Optional<Advice> prove(ChangedDesign changed, Attempt attempt) {
         proofs++;
         switch (proof.of(changed)) {
+            case AdviceProof.Open(List<Symptom> symptoms) when isUseless(attempt, changed, symptoms) -> {
+                // Combining it with other changes would only use up the proofs.
+            }
             case AdviceProof.Open(List<Symptom> symptoms) -> {
                 learned.add(symptoms.getFirst());
                 enqueue(changed, symptoms);
             }
             case AdviceProof.Rejected(Price objection, List<Symptom> revealed) -> {
+                Optional<ChangedDesign> fixed = proofs < MOST_PROOFS ? proof.withoutSideEffect(changed, objection) : Optional.empty();
+                if (fixed.isPresent()) {
+                    return prove(fixed.get(), attempt);
+                }
                 obstacles.reject(changed, objection);
                 enqueue(changed, revealed);
             }

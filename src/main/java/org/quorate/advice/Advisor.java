@@ -1,14 +1,10 @@
 package org.quorate.advice;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -20,9 +16,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
-import org.quorate.simulate.safety.Price;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Gives all of Quorate's advice about failures. A search takes seconds; `LongWork` follows and cancels it.
@@ -30,7 +24,6 @@ import org.quorate.simulate.whatif.event.Event;
 /// A design has one plan for its goals. A question about a failure that misses a goal gets that plan, so that all views agree.
 public final class Advisor {
 
-    private static final int MOST_PROPOSALS = 8;
     /// Above this number of objects, only the commands that ask for advice search for it.
     private static final int MOST_OBJECTS_UNASKED = 750;
 
@@ -55,14 +48,14 @@ public final class Advisor {
         return design.topology().elements().size() <= MOST_OBJECTS_UNASKED;
     }
 
-    /// Returns what to buy, cable and set, so that all goals are met.
+    /// Returns what to buy, cable and set, so that all goals are met and no error remains.
     public Plan forGoals() {
         return forGoals(_ -> {});
     }
 
     /// @param progress gets the incomplete plan after each proposal
     public Plan forGoals(Consumer<Plan> progress) {
-        Plan plan = keptPlan().orElseGet(() -> plan(new GoalAim(), freshStart(), List.of(), progress));
+        Plan plan = keptPlan().orElseGet(() -> planForGoals(List.of(), progress));
         kept().plan = Optional.of(plan);
         return plan;
     }
@@ -78,7 +71,11 @@ public final class Advisor {
 
     /// Returns the plan without the weaknesses that the user has skipped.
     public Plan forGoalsExcept(List<Weakness> skipped) {
-        return skipped.isEmpty() ? forGoals() : plan(new GoalAim(), freshStart(), skipped, _ -> {});
+        return skipped.isEmpty() ? forGoals() : planForGoals(skipped, _ -> {});
+    }
+
+    private Plan planForGoals(List<Weakness> skipped, Consumer<Plan> progress) {
+        return ClosingSteps.addedTo(plan(new GoalAim(), freshStart(), skipped, progress), checker, skipped);
     }
 
     /// @param instants the events of each step
@@ -137,68 +134,8 @@ public final class Advisor {
         return DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts());
     }
 
-    /// A later step can make an earlier one needless. The earlier one then disappears if its weakness is treated last.
     private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {
-        Plan plan = inOrder(aim, start, skipped, List.of(), progress);
-        List<Weakness> postponed = NeedlessSteps.suspectedIn(plan).stream().map(Advice::weakness).toList();
-        if (postponed.isEmpty()) {
-            return plan;
-        }
-        Plan reordered = inOrder(aim, start, skipped, postponed, _ -> {});
-        return NeedlessSteps.isLeaner(reordered, plan) ? reordered : plan;
-    }
-
-    private Plan inOrder(Aim aim, CheckedDesign start, List<Weakness> skipped, List<Weakness> last, Consumer<Plan> progress) {
-        Set<Object> settled = new HashSet<>();
-        skipped.forEach(weakness -> settled.addAll(weakness.keys()));
-        List<Proposal> proposals = new ArrayList<>();
-        CheckedDesign current = start;
-        Set<Object> retried = new HashSet<>();
-        List<Weakness> open = aim.weaknesses(current, settled);
-        while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
-            Weakness next = open.stream().filter(each -> last.stream().noneMatch(each::overlaps)).findFirst().orElse(open.getFirst());
-            Proposal proposal = new AdviceSearch(aim, next, start, current, checker.rules()).run();
-            proposals.add(proposal);
-            settled.addAll(proposal.weakness().keys());
-            if (proposal instanceof Advice advice) {
-                current = advice.after();
-                Set<Object> left =
-                        aim.weaknesses(current, Set.of()).stream().flatMap(each -> each.keys().stream()).collect(Collectors.toSet());
-                proposals.removeIf(each -> each instanceof NoAdvice && Collections.disjoint(each.weakness().keys(), left));
-            }
-            open = aim.weaknesses(current, settled);
-            if (open.isEmpty()) {
-                for (Proposal failed : failedBeforeAdvice(proposals)) {
-                    if (retried.addAll(failed.weakness().keys())) {
-                        proposals.remove(failed);
-                        settled.removeAll(failed.weakness().keys());
-                    }
-                }
-                open = aim.weaknesses(current, settled);
-            }
-            if (!open.isEmpty()) {
-                progress.accept(new Plan(List.copyOf(proposals), false));
-            }
-        }
-        return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
-    }
-
-    /// Returns the searches that found nothing, but may succeed on the design that later steps have left.
-    private static List<Proposal> failedBeforeAdvice(List<Proposal> proposals) {
-        return proposals.reversed().stream().dropWhile(NoAdvice.class::isInstance).filter(NoAdvice.class::isInstance).toList();
-    }
-
-    /// A failure that gets worse only until a later step is no price of the plan.
-    private static List<Proposal> withoutPassingHarm(List<Proposal> proposals, CheckedDesign start, CheckedDesign finished) {
-        boolean hasHarm = proposals.stream().anyMatch(each -> each instanceof Advice step && step.after() != finished
-                && step.price().drawbacks().stream().anyMatch(Advisor::isWorseFailure));
-        if (!hasHarm || ChangeGuard.ofAdvice(start, start, finished).prices().stream().anyMatch(Price::isUnsafe)) {
-            return List.copyOf(proposals);
-        }
-        return proposals.stream().map(each -> each instanceof Advice step ? step.without(Advisor::isWorseFailure) : each).toList();
-    }
-
-    private static boolean isWorseFailure(Price price) {
-        return price.kind() == Price.Kind.WORSE_FAILURE;
+        Planner.Search search = (weakness, current) -> new AdviceSearch(aim, weakness, start, current, checker.rules()).run();
+        return new Planner(aim, start, skipped, search).plan(progress);
     }
 }

@@ -93,6 +93,12 @@ final class GoalAim implements Aim {
                 met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
     }
 
+    /// Returns sentences on the goals whose verdict was unknown, and that are met afterwards.
+    static List<String> removedDoubts(CheckedDesign before, CheckedDesign after) {
+        return metGoals(changes(before, after).stream().filter(change -> change.old().filter(old -> !old.isPromised()).isPresent())
+                .map(CellChange::now).filter(cell -> cell.isPromised() && !cell.isConditional()).distinct().toList());
+    }
+
     private static Optional<String> remoteSbd(Facts facts) {
         List<String> nodes = facts.nodes().of(Node.Kind.REMOTE)
                 .filter(node -> facts.fencing().isByDisk(node) || facts.fencing().isByWatchdog(node)).map(Node::name).toList();

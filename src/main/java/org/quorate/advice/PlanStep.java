@@ -16,6 +16,11 @@ public record PlanStep(List<Proposal> proposals, List<Proposal.Line> lines, Opti
         return proposals.stream().map(each -> each.weakness().description()).collect(Collectors.joining(" "));
     }
 
+    /// Returns the ids of the rules that report its causes in a plan for the goals.
+    public String rules() {
+        return proposals.stream().flatMap(each -> each.weakness().rules()).distinct().collect(Collectors.joining(", "));
+    }
+
     public List<Advice> advice() {
         return Plan.adviceIn(proposals);
     }

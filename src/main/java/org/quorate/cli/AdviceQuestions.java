@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
@@ -29,7 +30,6 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Waiving;
-import org.quorate.simulate.goal.GoalMiss;
 
 /// Offers the advisor's proposals in `quorate fix`: first the plan for the goals, and later the advice for findings about failures.
 final class AdviceQuestions {
@@ -62,8 +62,8 @@ final class AdviceQuestions {
             hasMore = !plan.isComplete();
             for (PlanStep step : plan.steps()) {
                 List<Fix> choices = choices(step.cure());
-                Optional<Fix> chosen = ask(GoalMiss.RULE, step, choices, reason -> acceptance(step, reason));
-                design = applied(GoalMiss.RULE, chosen, design);
+                Optional<Fix> chosen = ask(step.rules(), step, choices, reason -> acceptance(step, reason));
+                design = applied(step.rules(), chosen, design);
                 step.proposals().forEach(proposal -> skipped.add(proposal.weakness()));
                 boolean isTaken = chosen.filter(choices::contains).isPresent();
                 if (isTaken) {
@@ -84,8 +84,12 @@ final class AdviceQuestions {
     }
 
     private static List<Settings.Waiver> acceptance(PlanStep step, String reason) {
-        return step.proposals().stream().flatMap(proposal -> proposal.weakness().misses().stream())
-                .map(miss -> miss.acceptance(reason, "", Optional.empty())).distinct().toList();
+        List<Weakness> weaknesses = step.proposals().stream().map(Proposal::weakness).toList();
+        List<Finding> errors = weaknesses.stream().flatMap(weakness -> weakness.errors().stream()).toList();
+        Stream<Settings.Waiver> ofMisses =
+                weaknesses.stream().flatMap(weakness -> weakness.misses().stream()).map(miss -> miss.acceptance(reason, "", Optional
+                        .empty()));
+        return Stream.concat(ofMisses, acceptance(errors, reason).stream()).distinct().toList();
     }
 
     /// Treats alike findings together.

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingId;
@@ -43,8 +44,17 @@ public final class Fixer {
     ///
     /// @param only ids of the rules whose findings are to be fixed; empty: all
     public Fixed fix(CheckedDesign start, List<String> only) {
+        return fixSafely(start, finding -> isMeant(finding, only), !only.isEmpty());
+    }
+
+    /// Applies the safe automatic fixes of some findings, including those that a fix reveals.
+    public Fixed fixMatching(CheckedDesign start, Predicate<Finding> only) {
+        return fixSafely(start, only, false);
+    }
+
+    private Fixed fixSafely(CheckedDesign start, Predicate<Finding> only, boolean takesOnlyChoice) {
         Decision best = (finding, _) -> Optional.of(finding.fixes().getFirst())
-                .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1);
+                .filter(fix -> !fix.choice() || takesOnlyChoice && finding.fixes().size() == 1);
         // Failures and goals take longest, so they are simulated after each fix only if several fixes together make one worse.
         Run quick = new Run(start, only, best, Optional.of((_, before, after) -> ChangeGuard.ofFixWithoutFailures(before, after)));
         Fixed fixed = quick.finish();
@@ -62,7 +72,7 @@ public final class Fixer {
 
     /// Applies what is decided, safe or not. Ends when no finding offers a remedy, or only such as were decided on.
     public Fixed fix(CheckedDesign start, List<String> only, Decision decision) {
-        return new Run(start, only, decision, Optional.empty()).finish();
+        return new Run(start, finding -> isMeant(finding, only), decision, Optional.empty()).finish();
     }
 
     private interface Guard {
@@ -76,7 +86,7 @@ public final class Fixer {
     /// The state of one series of fixes.
     private final class Run {
 
-        private final List<String> only;
+        private final Predicate<Finding> only;
         private final Decision decision;
         /// Empty if a person decides.
         private final Optional<Guard> guard;
@@ -88,7 +98,7 @@ public final class Fixer {
         /// Whether a fix was applied after another one was withheld, which may now be safe.
         private boolean mayRetry;
 
-        Run(CheckedDesign start, List<String> only, Decision decision, Optional<Guard> guard) {
+        Run(CheckedDesign start, Predicate<Finding> only, Decision decision, Optional<Guard> guard) {
             current = start;
             this.only = only;
             this.decision = decision;
@@ -102,7 +112,7 @@ public final class Fixer {
                             .filter(open -> !open.fixes().isEmpty() && decided.add(open.id())).ifPresent(this::decide);
                 }
             }
-            return new Fixed(current, applied, current.findings().stream().filter(finding -> isMeant(finding, only))
+            return new Fixed(current, applied, current.findings().stream().filter(only)
                     .filter(finding -> isChoice(finding) || unsafe.containsKey(finding.id())).toList(), unsafe);
         }
 
@@ -154,7 +164,7 @@ public final class Fixer {
         }
 
         private List<Finding> undecided() {
-            return current.findings().stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
+            return current.findings().stream().filter(finding -> !finding.fixes().isEmpty() && only.test(finding))
                     .filter(finding -> !decided.contains(finding.id())).toList();
         }
     }

@@ -53,6 +53,15 @@ class AdvicePriceTest {
     }
 
     @Test
+    void aThinRecoveryAlsoGetsConcurrentFencingAfterTheFixOfADoubt() {
+        Advice found = Advise.first(read("hospital", "within: 300", "within: 400", "  resourceDefaults:",
+                "  properties: {startup-fencing: false}\n$0"));
+
+        assertThat(found.changes().reversed().subList(0, 2)).satisfiesExactly(
+                last -> assertThat(last).startsWith("Set concurrent-fencing=true"), fix -> assertThat(fix).contains("startup-fencing"));
+    }
+
+    @Test
     void aThinRecoveryGetsConcurrentFencing() {
         Advice found = Advise.first(read("hospital"));
 

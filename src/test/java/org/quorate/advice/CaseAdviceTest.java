@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
+import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.goal.search.WeakDesigns;
@@ -89,14 +90,21 @@ class CaseAdviceTest {
     @Test
     void theGoalsTheFailureAndTheFindingsGetOneListWithItsPrice() throws IOException, UnclearEventException {
         Design ship = read("window-ship/ship");
-        Advice advice = Advise.first(ship);
+        Advisor advisor = Advise.advisor(ship);
+        Plan goals = advisor.forGoals();
+        Advice advice = goals.advice().getFirst();
 
         assertThat(advice.changes()).containsExactly("Use a separate site as the third place: add a quorum device and enable diskless SBD");
         assertThat(advice.text()).contains("Buy: 1 site and 1 qnetd host. Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
-        assertThat(List.of(Advise.scenario(ship, "engine"), Advise.finding(ship, "DOM-01")))
-                .allSatisfy(plan -> assertThat(plan.proposals()).singleElement().extracting(Proposal::text).isEqualTo(advice.text()));
+        assertThat(goals.advice().getLast().weakness().errors()).extracting(Finding::rule).containsOnly("DOM-02");
+        assertThat(List.of(advisor.forScenario(Advise.instants(ship, "engine")), Advise.finding(ship, "DOM-01")))
+                .allSatisfy(plan -> assertThat(texts(plan)).isEqualTo(texts(goals)));
+    }
+
+    private static List<String> texts(Plan plan) {
+        return plan.proposals().stream().map(Proposal::text).toList();
     }
 
     @Test
@@ -106,10 +114,7 @@ class CaseAdviceTest {
 
         Plan plan = Advise.advisor(ship).forScenario(steps);
 
-        assertThat(plan.proposals()).isNotEmpty();
-        for (Advice advice : plan.advice()) {
-            assertThat(StepSymptom.in(WhatIf.of(advice.after().facts()), steps)).noneMatch(each -> each.subject().equals("alarm"));
-        }
+        assertThat(StepSymptom.in(WhatIf.of(plan.advice().getLast().after().facts()), steps)).isEmpty();
     }
 
     @Test

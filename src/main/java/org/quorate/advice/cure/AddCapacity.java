@@ -58,7 +58,7 @@ enum AddCapacity implements Cure {
                         .forEach(hosts::add);
             }
         });
-        if (hosts.isEmpty()) {
+        if (hosts.isEmpty() || PlaceBySize.mustComeFirst(trouble)) {
             return List.of();
         }
         // An earlier cure may have copied the sizes into utilization attributes.

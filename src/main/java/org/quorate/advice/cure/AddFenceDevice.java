@@ -14,6 +14,7 @@ import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Count;
@@ -34,6 +35,13 @@ final class AddFenceDevice implements Cure {
                 adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed,
                         design -> new FencingBuilder(design).addOutlets(fed).build()))
                 .flatMap(Optional::stream).toList();
+    }
+
+    /// Fences the nodes without any fencing through their BMCs, so that a slower method is not their first level.
+    static Optional<Edit> forUncovered(List<Node> nodes, Trouble trouble) {
+        List<Node> uncovered = nodes.stream().filter(node -> !trouble.facts().fencing().isCovered(node))
+                .filter(node -> host(node, trouble).flatMap(Host::controller).flatMap(ManagementController::address).isPresent()).toList();
+        return uncovered.isEmpty() ? Optional.empty() : Optional.of(Edit.of("", design -> withBmcs(design, uncovered, trouble)));
     }
 
     private static boolean lacks(FenceAgent agent, Node node, Trouble trouble) {

@@ -38,12 +38,14 @@ final class AddNode implements StandardDesign {
 
     private static final int MOST_NODES = 16;
     private static final int MOST_VOTES = 2;
+    private static final Set<CauseChain.Kind> SHORTAGES = Set.of(CauseChain.Kind.CAPACITY, CauseChain.Kind.STRATEGY);
 
     @Override
     public List<Candidate> against(Trouble trouble) {
         List<Node> peers = peers(trouble);
         boolean lacksPower = trouble.cause().root().kind() != CauseChain.Kind.CAPACITY && trouble.powerLoss().isPresent();
-        if (peers.isEmpty() || lacksPower || trouble.last().after().up().isEmpty()) {
+        boolean lacksStrategy = SHORTAGES.contains(trouble.cause().root().kind()) && PlaceBySize.mustComeFirst(trouble);
+        if (peers.isEmpty() || lacksPower || lacksStrategy || trouble.last().after().up().isEmpty()) {
             return List.of();
         }
         int count = lacksVotes(trouble) ? missingVotes(trouble) : count(trouble, peers.getFirst());

@@ -29,13 +29,14 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                     List.of(FINDING));
             case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(),
                     new AddSiteLink(), new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(),
-                    new KeepDeviceVotes(), MoveHost.WITHIN_SITE, new TwoRooms()), List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
-            case FENCING -> new Cures(List.of(new MovePowerCord(), FINDING, new UseSpareDevice(), new AddFenceDevice(), new AwaitWatchdog(),
+                    new KeepDeviceVotes(), MoveHost.WITHIN_SITE, new SpreadOverRacks(), new TwoRooms()),
+                    List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
+            case FENCING -> new Cures(List.of(new MovePowerCord(), new UseSpareDevice(), new AddFenceDevice(), FINDING, new AwaitWatchdog(),
                     new FenceTogether(), new SecondSupply(), new SecondFeed(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms(),
                     new AddQuorumDevice(), new UseRedundantAddress(), new MoveCable(), new SecondPath(), new AddSwitch(), new AddLink(),
                     new AddSiteLink(), new MoveDependency()), List.of());
             case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(),
-                    new SecondFeed(), MoveHost.WITHIN_SITE,
+                    new SecondFeed(), MoveHost.WITHIN_SITE, new SpreadOverRacks(),
                     new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
                     List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
             case BAN -> only(new RemoveBan());

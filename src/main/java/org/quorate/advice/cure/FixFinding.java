@@ -56,7 +56,7 @@ record FixFinding(boolean includesChoices) implements Cure {
     }
 
     /// A later choice that changes the hardware assumes that the drawing is wrong, which only the owner knows.
-    private static Optional<Candidate> candidate(Trouble trouble, Finding finding, Fix fix) {
+    static Optional<Candidate> candidate(Trouble trouble, Finding finding, Fix fix) {
         Topology before = trouble.topology();
         Topology after = fix.edit().apply(trouble.design()).topology();
         boolean changesHardware = !after.all(PhysicalElement.class).toList().equals(before.all(PhysicalElement.class).toList());

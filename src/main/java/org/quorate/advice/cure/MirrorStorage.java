@@ -42,7 +42,15 @@ final class MirrorStorage implements Cure {
         return trouble.topology().all(SharedStorage.class)
                 .filter(other -> trouble.outage().works(other.id()) && places.isInMachine(other) == places.isInMachine(array))
                 .filter(other -> Stream.of(array, other).allMatch(each -> each.place().flatMap(trouble.facts().nodes()::on).isEmpty()))
-                .filter(other -> other.luns().isEmpty() || !other.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble)));
+                .filter(other -> !isSbdTarget(other, trouble));
+    }
+
+    /// Whether an array exists only for its SBD disk: this advice has added it for that, or its site has no cluster nodes.
+    private static boolean isSbdTarget(SharedStorage array, Trouble trouble) {
+        Places places = new Places(trouble);
+        boolean isNew = trouble.unchanged().design().topology().find(array.id()).isEmpty();
+        boolean isApart = places.site(array.place()).filter(site -> !places.clusterSites().contains(site)).isPresent();
+        return (isNew || isApart) && !array.luns().isEmpty() && array.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble));
     }
 
     /// Another site comes first, because a mirror there also survives the smaller failures.

@@ -29,11 +29,15 @@ enum MoveHost implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        return trouble.facts().nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .filter(node -> trouble.facts().fencing().covering(node.name()).noneMatch(device -> device.agent() == FenceAgent.OUTLET))
+        return trouble.facts().nodes().all().stream().filter(node -> isMovable(node, trouble))
                 .flatMap(node -> trouble.topology().find(node.machine(), Host.class).filter(host -> !trouble.works(host.place())).stream()
                         .flatMap(host -> places(host, trouble).filter(place -> suits(node, host, place, trouble)).map(place -> moving(node, host, place, trouble))))
                 .limit(MOST).toList();
+    }
+
+    static boolean isMovable(Node node, Trouble trouble) {
+        return node.kind() != Node.Kind.GUEST
+                && trouble.facts().fencing().covering(node.name()).noneMatch(device -> device.agent() == FenceAgent.OUTLET);
     }
 
     /// A cluster node must not make its new place the one whose loss takes quorum.

@@ -27,10 +27,19 @@ final class PlaceBySize implements Cure {
         return true;
     }
 
+    /// Whether more capacity would help only by chance, because Pacemaker chooses among several nodes without regard to it.
+    static boolean mustComeFirst(Trouble trouble) {
+        return isPossible(trouble.facts().capacity()) && trouble.usable().filter(Node::isClusterNode).count() > 1;
+    }
+
+    private static boolean isPossible(Capacity capacity) {
+        return !capacity.isByUtilization() && capacity.isKnown() && capacity.unsized().isEmpty();
+    }
+
     @Override
     public List<Candidate> against(Trouble trouble) {
         Capacity capacity = trouble.facts().capacity();
-        if (capacity.isByUtilization() || !capacity.isKnown() || !capacity.unsized().isEmpty()) {
+        if (!isPossible(capacity)) {
             return List.of();
         }
         List<Element> sized = new ArrayList<>();

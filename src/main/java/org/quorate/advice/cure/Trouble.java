@@ -133,11 +133,12 @@ public final class Trouble {
     }
 
     /// Returns the nodes that are lost and cannot be fenced, although there is quorum. The nodes without any fencing join them, and are
-    /// also returned if the cluster starts nothing for lack of a fence device.
+    /// also returned if the cluster starts nothing for lack of a fence device. Unknown devices are not missing.
     List<Node> unfenced() {
         Predicate<Node> isStuck = node -> last().isQuorate() && last().after().stuck().contains(node.name());
         Fencing fencing = facts().fencing();
-        boolean needsFencing = fencing.isEnabled() && (!fencing.hasMeans() || facts().nodes().all().stream().anyMatch(isStuck));
+        boolean needsFencing = fencing.isEnabled() && fencing.isKnown()
+                && (!fencing.hasMeans() || facts().nodes().all().stream().anyMatch(isStuck));
         return facts().nodes().all().stream().filter(isStuck.or(node -> needsFencing && !fencing.isCovered(node))).toList();
     }
 

@@ -29,7 +29,7 @@ final class Quo22QuorumIsNotIgnored implements Rule {
     }
 
     private static Problem reasoned(Problem problem, Facts facts) {
-        boolean pair = facts.nodes().clusterNodes().size() == 2;
+        boolean pair = facts.nodes().clusterNodes().size() == 2 && facts.topology().quorumDevice().isEmpty();
         if (!facts.fencing().isEnabled()) {
             return problem.because(pair ? "A node that starts alone does not wait for its peer, so both nodes can run the same resources."
                     : "A partition without quorum keeps running resources, so they can run in both partitions at once.");

@@ -5,10 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.quorate.analysis.Node;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingChanges;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.model.ElementId;
 import org.quorate.simulate.safety.Price.Kind;
 
 /// Finds the errors, wrong targets and gaps in fencing that a change causes, as opposed to those that it only reveals.
@@ -29,6 +32,7 @@ final class CausedFindings {
         }
         List<Finding> caused = new ArrayList<>(added(grave(before.findings()), grave(after.findings())));
         caused.removeIf(before::masks);
+        caused.removeIf(finding -> isInherited(finding, before, after));
         // Rules cannot see through a name that refers to nothing.
         for (Finding gone : removed) {
             if (gone.has(Trait.MISSPELLING) && gone.severity() == Severity.ERROR) {
@@ -42,6 +46,15 @@ final class CausedFindings {
                     finding));
         }
         return prices;
+    }
+
+    /// A new node like its peers shares the weaknesses of their fencing method. One cure then serves all of them.
+    private static boolean isInherited(Finding finding, CheckedDesign before, CheckedDesign after) {
+        Predicate<ElementId> isNew = id -> before.facts().topology().find(id).isEmpty();
+        boolean isOfNewNode = after.facts().nodes().all().stream().map(Node::element).filter(isNew).toList().containsAll(finding
+                .subjects());
+        return finding.has(Trait.FENCING_METHOD) && !finding.subjects().isEmpty() && isOfNewNode
+                && before.findings().stream().anyMatch(old -> old.rule().equals(finding.rule()) && old.severity() == finding.severity());
     }
 
     /// A wrong target counts even if it was masked, because the change puts it into effect. So does one whose rule is disabled.

@@ -19,13 +19,13 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// Reads a first draft, and applies the plan for its goals.
-final class DraftCase {
+public final class DraftCase {
 
     private DraftCase() {
     }
 
     /// @param replacements pairs of an old and a new text
-    static Design read(String name, String... replacements) throws IOException {
+    public static Design read(String name, String... replacements) throws IOException {
         String text = Files.readString(Path.of("src/test/resources/cases/drafts", name + ".yaml"));
         for (int i = 0; i < replacements.length; i += 2) {
             assertThat(text).contains(replacements[i]);

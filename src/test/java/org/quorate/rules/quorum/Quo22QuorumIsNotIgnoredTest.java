@@ -24,6 +24,12 @@ class Quo22QuorumIsNotIgnoredTest {
     }
 
     @Test
+    void aPairWithAQuorumDeviceHasAMinority() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).qdevice("ffsplit").property("no-quorum-policy", "ignore"))
+                .finds(on().at("no-quorum-policy")).hasReasons(1).everyFixRemoves();
+    }
+
+    @Test
     void withoutFencingTheServicesRunTwice() {
         Designs pair = Designs.cluster().nodes(2).property("no-quorum-policy", "ignore").property("stonith-enabled", "false");
 

@@ -1,0 +1,140 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate;
+import org.quorate.advice.cure.Cure;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.ElementId;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Correction;
+import org.quorate.rules.Fixer;
+import org.quorate.rules.Harm;
+import org.quorate.rules.RulePage;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.text.Groups;
+
+/// Ends a plan for the goals with steps for the errors that remain, so that the design then passes its check. Each step is safe.
+///
+/// The automatic fixes come first. An error without one gets the cure of a failure that shows it.
+final class ClosingSteps {
+
+    private static final int MOST_SEARCHES = 3;
+    private static final int MOST_FAILURES = 8;
+    private static final Set<StepSymptom.Kind> IMPACTS = Set.of(StepSymptom.Kind.NO_QUORUM, StepSymptom.Kind.UNFENCED);
+
+    private final Checker checker;
+    private final CheckedDesign start;
+    private final List<FindingId> declined;
+    private final List<Proposal> proposals;
+    private CheckedDesign current;
+
+    private ClosingSteps(Plan plan, Checker checker, List<Weakness> skipped) {
+        this.checker = checker;
+        declined = skipped.stream().flatMap(weakness -> weakness.errors().stream()).map(Finding::id).toList();
+        start = plan.advice().getFirst().before();
+        current = plan.advice().getLast().after();
+        proposals = new ArrayList<>(plan.proposals());
+    }
+
+    static Plan addedTo(Plan plan, Checker checker, List<Weakness> skipped) {
+        return plan.isComplete() && !plan.advice().isEmpty() ? new ClosingSteps(plan, checker, skipped).finish() : plan;
+    }
+
+    private Plan finish() {
+        automaticFixes().ifPresent(this::add);
+        // While a goal is missed, the owner's decision on it may also remove the errors.
+        if (new GoalAim().weaknesses(current, Set.of()).isEmpty()) {
+            CheckedDesign fixed = current;
+            cureFailures();
+            // A fix that was unsafe can be safe with the new hardware.
+            if (current != fixed) {
+                automaticFixes().ifPresent(this::add);
+            }
+        }
+        return new Plan(Planner.withoutPassingHarm(proposals, start, current), true);
+    }
+
+    private void add(Advice step) {
+        proposals.add(step);
+        current = step.after();
+    }
+
+    private List<Finding> openErrors() {
+        return ErrorAim.errorsIn(current).stream().filter(this::isOpen).toList();
+    }
+
+    /// A warning counts as an error here if data is at risk.
+    private boolean isOpen(Finding finding) {
+        boolean risksData = finding.severity() == Severity.WARNING
+                && checker.rules().page(finding.rule()).flatMap(RulePage::harm).equals(Optional.of(Harm.DATA_DAMAGED));
+        return (finding.severity() == Severity.ERROR || risksData) && !declined.contains(finding.id());
+    }
+
+    private Optional<Advice> automaticFixes() {
+        List<Correction> applied = new Fixer(checker).fixMatching(current, this::isOpen).applied();
+        if (applied.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Finding> errors = applied.stream().map(Correction::finding).toList();
+        Edit edit = applied.stream().map(each -> each.fix().edit()).reduce(Edit::then).orElseThrow();
+        Candidate fixes = new Candidate(Edit.of("Apply the automatic fixes", edit::apply).assuming(edit.assumed()), Optional.empty(),
+                Candidate.Effort.CONFIGURATION, List.of(), false);
+        Cure cure = _ -> List.of(fixes);
+        Aim aim = new ErrorAim(errors, new ScenarioAim(List.of(), IMPACTS));
+        AdviceProof proof = new AdviceProof(aim, Weakness.of(errors), start, current);
+        Optional<ChangedDesign> changed = ChangedDesign.of(current).with(new ChangedDesign.Change(cure, false, List.of(fixes)));
+        return changed.map(proof::of).orElse(null) instanceof AdviceProof.Proved(Advice advice) && !advice.isUnsafe() ? Optional.of(advice)
+                : Optional.empty();
+    }
+
+    private void cureFailures() {
+        int searches = 0;
+        for (List<Finding> sameRule : Groups.of(openErrors(), Finding::rule)) {
+            List<Finding> errors = openErrors().stream().filter(error -> error.rule().equals(sameRule.getFirst().rule())).toList();
+            Aim aim = new ErrorAim(errors, new ScenarioAim(failures(errors), IMPACTS));
+            Optional<Weakness> weakness = aim.weaknesses(current, Set.of()).stream().findFirst();
+            if (weakness.isPresent() && searches++ < MOST_SEARCHES
+                    && new AdviceSearch(aim, weakness.get(), start, current, checker.rules()).run() instanceof Advice advice
+                    && !advice.isUnsafe() && advice.promise().isCertain()) {
+                add(advice);
+            }
+        }
+    }
+
+    private List<List<List<Event>>> failures(List<Finding> errors) {
+        return errors.stream().flatMap(this::suspects).distinct()
+                .filter(id -> current.design().topology().find(id, PhysicalElement.class).isPresent()).limit(MOST_FAILURES)
+                .map(id -> List.of(List.<Event>of(new Event.Fail(Part.of(id))))).toList();
+    }
+
+    /// Returns the objects whose failure may show an error: those that it names, the hosts of its nodes, and for an error in the method
+    /// of fencing also the switches and networks that a node shares with its fence devices.
+    private Stream<ElementId> suspects(Finding error) {
+        Facts facts = current.facts();
+        List<ElementId> suspects = new ArrayList<>(error.subjects());
+        for (Node node : facts.nodes().all()) {
+            if (error.subjects().contains(node.element())) {
+                if (error.has(Trait.FENCING_METHOD)) {
+                    facts.fencing().covering(node.name())
+                            .forEach(device -> suspects.addAll(facts.fencePaths().wiring().sharedWithAllLinks(device, node)));
+                } else {
+                    facts.endpoints().of(node).host().ifPresent(suspects::add);
+                }
+            }
+        }
+        return suspects.stream();
+    }
+}

@@ -1,0 +1,89 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
+
+/// Treats the weaknesses of a design in turn, and judges the steps as a whole.
+record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search search) {
+
+    private static final int MOST_PROPOSALS = 8;
+
+    interface Search {
+
+        /// @param current the design after the earlier steps
+        Proposal cure(Weakness weakness, CheckedDesign current);
+    }
+
+    /// A later step can make an earlier one needless. The earlier one then disappears if its weakness is treated last.
+    Plan plan(Consumer<Plan> progress) {
+        Plan plan = inOrder(List.of(), progress);
+        List<Weakness> postponed = NeedlessSteps.suspectedIn(plan).stream().map(Advice::weakness).toList();
+        if (postponed.isEmpty()) {
+            return plan;
+        }
+        Plan reordered = inOrder(postponed, _ -> {});
+        return NeedlessSteps.isLeaner(reordered, plan) ? reordered : plan;
+    }
+
+    private Plan inOrder(List<Weakness> last, Consumer<Plan> progress) {
+        Set<Object> settled = new HashSet<>();
+        skipped.forEach(weakness -> settled.addAll(weakness.keys()));
+        List<Proposal> proposals = new ArrayList<>();
+        CheckedDesign current = start;
+        Set<Object> retried = new HashSet<>();
+        List<Weakness> open = aim.weaknesses(current, settled);
+        while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
+            Weakness next = open.stream().filter(each -> last.stream().noneMatch(each::overlaps)).findFirst().orElse(open.getFirst());
+            Proposal proposal = search.cure(next, current);
+            proposals.add(proposal);
+            settled.addAll(proposal.weakness().keys());
+            if (proposal instanceof Advice advice) {
+                current = advice.after();
+                Set<Object> left =
+                        aim.weaknesses(current, Set.of()).stream().flatMap(each -> each.keys().stream()).collect(Collectors.toSet());
+                proposals.removeIf(each -> each instanceof NoAdvice && Collections.disjoint(each.weakness().keys(), left));
+            }
+            open = aim.weaknesses(current, settled);
+            if (open.isEmpty()) {
+                for (Proposal failed : failedBeforeAdvice(proposals)) {
+                    if (retried.addAll(failed.weakness().keys())) {
+                        proposals.remove(failed);
+                        settled.removeAll(failed.weakness().keys());
+                    }
+                }
+                open = aim.weaknesses(current, settled);
+            }
+            if (!open.isEmpty()) {
+                progress.accept(new Plan(List.copyOf(proposals), false));
+            }
+        }
+        return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
+    }
+
+    /// Returns the searches that found nothing, but may succeed on the design that later steps have left.
+    private static List<Proposal> failedBeforeAdvice(List<Proposal> proposals) {
+        return proposals.reversed().stream().dropWhile(NoAdvice.class::isInstance).filter(NoAdvice.class::isInstance).toList();
+    }
+
+    /// A failure that gets worse only until a later step is no price of the plan.
+    static List<Proposal> withoutPassingHarm(List<Proposal> proposals, CheckedDesign start, CheckedDesign finished) {
+        boolean hasHarm = proposals.stream().anyMatch(each -> each instanceof Advice step && step.after() != finished
+                && step.price().drawbacks().stream().anyMatch(Planner::isWorseFailure));
+        if (!hasHarm || ChangeGuard.ofAdvice(start, start, finished).prices().stream().anyMatch(Price::isUnsafe)) {
+            return List.copyOf(proposals);
+        }
+        return proposals.stream().map(each -> each instanceof Advice step ? step.without(Planner::isWorseFailure) : each).toList();
+    }
+
+    private static boolean isWorseFailure(Price price) {
+        return price.kind() == Price.Kind.WORSE_FAILURE;
+    }
+}
