@@ -76,6 +76,19 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         return new Assignment(engine, settled, fenced, loopsEstimated || later.loopsEstimated);
     }
 
+    /// Adds the stops of a later plan, if that moves an instance whose start waits for a fencing that fails.
+    Assignment withStopsOf(Assignment later) {
+        Map<String, String> running = nodes();
+        Map<String, Placed> stopped = new LinkedHashMap<>(CloneNumbers.kept(later.places, running));
+        stopped.entrySet().removeIf(each -> !running.containsKey(each.getKey()) || each.getValue().runs() || each.getValue().stuck());
+        if (stopped.values().stream().noneMatch(Placed::isUndone)) {
+            return this;
+        }
+        Map<String, Placed> reduced = new LinkedHashMap<>(places);
+        stopped.forEach((instance, placed) -> reduced.put(instance, placed.after(places.get(instance))));
+        return new Assignment(engine, reduced, fenced, loopsEstimated);
+    }
+
     /// The resource that an instance is of: its name without the number.
     public static String resource(String instance) {
         int colon = instance.lastIndexOf(':');

@@ -54,11 +54,19 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
                 names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known), stuck);
     }
 
-    /// A transition with a fencing that fails never completes, so no other follows it.
+    /// A fencing that fails aborts its transition. Each retry is planned anew, and can stop a resource for a move that never completes.
     private static Startup stalled(ClusterState status, List<String> fenced, List<String> unfenced) {
         ClusterState state = status.beyondFencing(unfenced);
         Assignment plan = Scheduler.assign(state.problem(), state);
-        return new Startup(state.running(plan).without(fenced).beyondFencing(unfenced), plan);
+        while (true) {
+            ClusterState after = state.running(plan).without(fenced);
+            ClusterState retry = after.losing(unfenced).banning(status.banned()).beyondFencing(unfenced);
+            Assignment reduced = plan.withStopsOf(Scheduler.assign(state.problem(), retry));
+            if (reduced.equals(plan)) {
+                return new Startup(after.beyondFencing(unfenced), plan);
+            }
+            plan = reduced;
+        }
     }
 
     private static List<String> blocked(ClusterState status) {

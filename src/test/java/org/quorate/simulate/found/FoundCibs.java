@@ -40,6 +40,17 @@ record FoundCibs(String text) {
                 """.formatted(operation, interval));
     }
 
+    /// Gives an online node without history one operation of a Dummy resource.
+    FoundCibs withHistory(String node, String resource, String operation, int interval, int exitCode) {
+        String state = "uname=\"%s\" in_ccm=\"true\" crmd=\"online\" join=\"member\" expected=\"member\"".formatted(node);
+        return with(state + "/>", state + """
+                ><lrm><lrm_resources><lrm_resource id="%s" class="ocf" provider="pacemaker" type="Dummy">
+                <lrm_rsc_op id="%1$s_last_0" operation_key="%1$s_%s_%d" operation="%2$s" call-id="3" rc-code="%d" op-status="0"
+                  interval="%3$d" transition-key="2:1:0:00000000-0000-0000-0000-000000000000"/>
+                </lrm_resource></lrm_resources></lrm></node_state>
+                """.formatted(resource, operation, interval, exitCode));
+    }
+
     Facts facts() throws UnusableFileException {
         List<NamedText> files = List.of(new NamedText("cib.xml", text));
         return Facts.of(Importer.read(files, true).design().topology(), Status.of(Importer.status(files)));

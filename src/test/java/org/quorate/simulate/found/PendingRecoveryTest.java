@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
+import org.quorate.simulate.whatif.WhatIf;
 
 /// What the commands make of a status with a recovery that is not complete.
 class PendingRecoveryTest {
@@ -172,5 +174,19 @@ class PendingRecoveryTest {
 
         assertThat(text(cib, "simulate", "--fail", "node2"))
                 .contains("remote1 has lost its connection, and a new one waits for node2, which cannot be fenced");
+    }
+
+    /// crm_simulate keeps idle on node1 at first, and moves it to node3 once broken has stopped.
+    @Test
+    void theRetryOfAFailedFencingCanStopAResourceForAMove() throws Exception {
+        String resources = "<resources><primitive id='broken' class='ocf' provider='pacemaker' type='Dummy'>"
+                + "<operations><op id='b-m' name='monitor' interval='10s'/></operations></primitive>"
+                + "<primitive id='idle' class='ocf' provider='pacemaker' type='Dummy'/>";
+        FoundCibs cib = FoundCibs.lostNode().with("<resources>", resources).withHistory("node1", "idle", "start", 0, 0)
+                .withHistory("node3", "broken", "monitor", 10_000, 1);
+
+        assertThat(cib.found().recovery().lastStopped()).containsEntry("idle", List.of("node1"));
+        assertThat(cib.found().recovery().waiting()).contains("idle");
+        assertThat(WhatIf.of(cib.facts()).running().placement()).doesNotContainKey("idle");
     }
 }
