@@ -107,6 +107,7 @@ final class FoundEntries {
         addBlocked();
         found.multiplyActive().forEach((name, nodes) -> addResource(Kind.MULTIPLY_ACTIVE, "Nodes: %s.".formatted(listed(nodes)), name));
         addCurrentFailures();
+        addVmsOfUncleanGuests();
         addOnUncleanNodes();
         if (subjects.keySet().stream().anyMatch(key -> key.kind().isFailure())) {
             found.survivors().stopping().forEach(this::addStopping);
@@ -146,14 +147,26 @@ final class FoundEntries {
         }
     }
 
+    /// Pacemaker fences a guest node by treating its VM as failed.
+    private void addVmsOfUncleanGuests() {
+        for (PendingFencing fencing : found.fencing()) {
+            found.vmOnCleanHost(fencing.node()).ifPresent(vm -> addResource(Kind.FAILED, "Its guest node must be fenced.", vm));
+        }
+    }
+
+    private boolean isAlive(String node) {
+        return found.fencing(node).filter(fencing -> fencing.target().cause().isAlive()).isPresent();
+    }
+
     private void addOnUncleanNodes() {
         Map<String, List<String>> waiting = new LinkedHashMap<>(found.onUncleanNodes());
         waiting.keySet().removeAll(mentioned);
         List<String> unclean = waiting.entrySet().stream().filter(each -> !found.survivors().keepsWorking(each.getKey()))
                 .flatMap(each -> each.getValue().stream()).toList();
+        String place = unclean.stream().allMatch(this::isAlive) ? "Still active on %s until the fencing." : "Last active on %s.";
         waiting.forEach((name, nodes) -> {
             if (!found.survivors().keepsWorking(name)) {
-                addResource(Kind.ON_UNCLEAN_NODE, "Last active on %s.".formatted(hosts(unclean)), name);
+                addResource(Kind.ON_UNCLEAN_NODE, place.formatted(hosts(unclean)), name);
             } else if (found.survivors().lacksPromoted(name)) {
                 addInstances(Kind.ON_UNCLEAN_NODE, "No other instance is promoted.", name, nodes);
             } else {

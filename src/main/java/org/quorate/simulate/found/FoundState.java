@@ -12,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
-import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
@@ -233,6 +232,12 @@ public final class FoundState {
                 .orElse(node);
     }
 
+    /// Returns the VM of a guest node, if it is managed and active on a node that needs no fencing.
+    Optional<String> vmOnCleanHost(String guest) {
+        return status.problem().container(guest).filter(vm -> !status.isOfBundle(guest) && !unmanaged().contains(vm))
+                .filter(vm -> present.nodes().containsKey(vm) && fencing(present.nodes().get(vm)).isEmpty());
+    }
+
     boolean isOnlineRemote(String name) {
         boolean isRemote = facts.nodes().find(name).filter(node -> node.kind() == Node.Kind.REMOTE).isPresent();
         return isRemote && fencing(name).isEmpty() && status.state().node(name).online();
@@ -246,11 +251,7 @@ public final class FoundState {
         return status.problem().owner(instance);
     }
 
-    /// A bundle replica is represented by its service, or else by its container.
     boolean isWorkload(String instance) {
-        boolean represents = status.problem().replicaOf(instance)
-                .map(replica -> replica.service().orElse(replica.container()).equals(instance)).orElse(true);
-        return represents && !status.problem().isConnection(instance)
-                && !(facts.resources().find(resource(instance)).orElse(null) instanceof Primitive primitive && primitive.isFenceDevice());
+        return status.problem().isWorkload(instance);
     }
 }

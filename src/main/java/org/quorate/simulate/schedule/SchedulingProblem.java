@@ -287,6 +287,13 @@ public final class SchedulingProblem {
         return item(instance).map(item -> item.top().variant == Variant.BUNDLE && !item.isBundled() ? item.top().base : item.base).orElse(instance);
     }
 
+    /// Whether an instance is neither a fence device nor a connection. A bundle replica is represented by its service, or else by its
+    /// container.
+    public boolean isWorkload(String instance) {
+        return replicaOf(instance).map(replica -> replica.service().orElse(replica.container()).equals(instance))
+                .orElseGet(() -> item(instance).filter(item -> item.fenceDevice || item.connection).isEmpty());
+    }
+
     /// The name by which the configuration knows an instance: the bundle for its containers, addresses and connections.
     public String owner(String instance) {
         return replicaOf(instance).filter(replica -> !replica.service().equals(Optional.of(instance))).map(BundleReplica::bundle)

@@ -22,7 +22,6 @@ import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Names;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
@@ -235,12 +234,9 @@ public final class WhatIf implements Baseline {
         return facts;
     }
 
-    /// Whether a table of resources shows an instance by default. A bundle replica that is not lost is represented by its service, or else by its container.
+    /// Whether a table of resources shows an instance by default: a workload, or a part of a lost bundle replica.
     public boolean isTabulated(Fate fate) {
-        return fate.replica().isPresent() || problem.replicaOf(fate.instance())
-                .map(replica -> replica.service().orElse(replica.container()).equals(fate.instance()))
-                .orElseGet(() -> !(facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive
-                        && (primitive.isFenceDevice() || primitive.isRemoteConnection())));
+        return fate.replica().isPresent() || problem.isWorkload(fate.instance());
     }
 
     Resources resources() {

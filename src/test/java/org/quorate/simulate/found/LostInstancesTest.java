@@ -185,4 +185,21 @@ class LostInstancesTest {
         return lines.stream().map(String::strip).dropWhile(line -> !line.endsWith("Full List of Resources:")).skip(1)
                 .filter(line -> !line.isEmpty()).toList();
     }
+
+    /// crm_mon shows the VM as failed, and db as started in the guest.
+    @Test
+    void aGuestThatIsFencedForAResourceHasAFailedVmAndStillRunsTheOthers() throws Exception {
+        String resources = """
+                <primitive id="fs" class="ocf" provider="pacemaker" type="Dummy">
+                  <operations><op id="f" name="monitor" interval="10s" on-fail="fence"/></operations></primitive>
+                <primitive id="db" class="ocf" provider="pacemaker" type="Dummy"/>
+                """;
+        FoundCibs cib = cib(GUEST + resources, node(1, ONLINE), node(3, ONLINE),
+                node(2, ONLINE, history("vm", "Dummy", "start", false), history("guest1", "remote", "start", false)),
+                state("id='guest1' uname='guest1' remote_node='true'", history("fs", "Dummy", "start", true),
+                        history("db", "Dummy", "start", false)));
+
+        assertThat(entries(cib)).contains("vm has failed. Its guest node must be fenced.",
+                "db waits for recovery. Still active on guest1 until the fencing.");
+    }
 }
