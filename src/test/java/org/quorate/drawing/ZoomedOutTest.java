@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.LinkSet;
@@ -17,6 +19,7 @@ import org.quorate.drawing.scene.Prospect;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Ink;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.drawing.shape.Token;
@@ -25,6 +28,7 @@ import org.quorate.drawing.state.Standing;
 import org.quorate.drawing.state.Standings;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -109,5 +113,18 @@ class ZoomedOutTest {
 
         assertThat(new Drawing(SCENE, new BundledFonts()).group(cell, FAR).shapes()).extracting(Shape::ink)
                 .containsAnyOf(Token.MEMBER_SOFT, Token.REMOTE_SOFT, Token.OPAQUE_SOFT);
+    }
+
+    @Test
+    void aLargeHostHasABarForEachServiceThatItOnlyCounts() {
+        Designs designs = Designs.cluster().hosts(3).fenceEach();
+        IntStream.range(0, 90).forEach(number -> designs.resource("a-service-with-a-long-name-" + number));
+        Scene scene = Scene.of(designs.design());
+        View view = View.at(0.3);
+        Placed host = scene.seen(view).boxes().stream().filter(box -> box.kind() == Box.Kind.HOST).findFirst().orElseThrow();
+        Group drawn = new Drawing(scene, FONTS).group(host, view);
+
+        assertThat(texts(Stream.of(drawn))).contains("30 services");
+        assertThat(drawn.shapes()).filteredOn(shape -> shape instanceof Shape.Fill fill && fill.ink() instanceof Ink.Blend).hasSize(30);
     }
 }

@@ -89,6 +89,9 @@ public final class CompactLook implements Look {
         }
         write(placed, heading, middle, pen.width() - seen.portLabelWidth(placed), pen);
         listPorts(placed, seen, pen);
+        if (placed.kind() == Kind.HOST || placed.kind() == Kind.TRAY) {
+            CountedContents.draw(placed, seen, directory, pen);
+        }
     }
 
     private void listPorts(Placed card, ZoomedArrangement seen, Pen pen) {
