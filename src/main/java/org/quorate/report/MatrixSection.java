@@ -16,6 +16,7 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.goal.StoppedServices;
+import org.quorate.simulate.goal.UnansweredKinds;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Folds;
 import org.quorate.text.Groups;
@@ -50,13 +51,15 @@ final class MatrixSection {
         Map<Boolean, List<GoalRow>> byIdleness = review.goals().rows().stream().collect(Collectors.partitioningBy(MatrixSection::isIdle));
         List<GoalRow> rows = folded(byIdleness.getOrDefault(false, List.of()));
         rows.stream().sorted(Comparator.comparingInt(MatrixSection::rank).thenComparing(row -> !isStopped(row)))
-                .forEach(row -> add(table, heading(row), column -> cell(row.cell(column.kind()), column)));
+                .forEach(row -> add(table, heading(row), column -> cell(row.cell(column.kind()))));
         add(table, cluster.quorumHeading(), column -> ofCluster(cluster.quorum(column, review.goals()), column));
         add(table, cluster.fencingHeading(), column -> ofCluster(cluster.fencing(column), column));
 
         Table.Answered answered = table.answered();
         List<Object> note = new ArrayList<>(legend(rows));
-        answered.line("Unknown, because the design lacks the data: %s. ").ifPresent(note::add);
+        if (!answered.facts().isEmpty()) {
+            note.add(UnansweredKinds.sentence(answered.facts()) + " ");
+        }
         List<String> idle = byIdleness.getOrDefault(true, List.of()).stream().flatMap(row -> names(row).stream()).toList();
         if (!idle.isEmpty()) {
             note.add("Not listed, because disabled or unable to start: %s. ".formatted(Wording.services(idle)));
@@ -124,7 +127,7 @@ final class MatrixSection {
         return column.failures().isEmpty() ? new Table.Unanswered(lines(entry), "") : lines(entry);
     }
 
-    private Object cell(GoalCell cell, GoalColumn column) {
+    private Object cell(GoalCell cell) {
         String style = stopped.marks(cell) ? "stops"
                 : cell.verdict().filter(verdict -> !isWithheld(verdict)).map(GoalVerdict::word).orElse("none");
         Html html = Html.of("td", stopped.marks(cell) ? Sign.WARNING.html("stopped by one failure") : "",
@@ -132,7 +135,7 @@ final class MatrixSection {
                 cell.mayLoseData() ? Html.of("small", "may lose data") : "",
                 cell.manualSteps().isEmpty() ? "" : Html.of("small", GoalTable.MANUAL)).styled(style);
         if (cell.isUnanswered()) {
-            return new Table.Unanswered(html, "%s failures (%s)".formatted(column.kind().word(), cell.gap().orElseThrow().label()));
+            return new Table.Unanswered(html, UnansweredKinds.missing(cell));
         }
         return html;
     }

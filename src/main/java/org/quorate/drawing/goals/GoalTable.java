@@ -21,8 +21,8 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.StoppedServices;
+import org.quorate.simulate.goal.UnansweredKinds;
 import org.quorate.text.Abbreviations;
-import org.quorate.text.Names;
 
 /// The texts of a goal matrix in lines and columns, for the window and for pictures.
 ///
@@ -94,7 +94,7 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
             // A service that never runs has a result in each column, which says nothing about the column.
             Optional<GoalCell> open = cells.stream().filter(GoalCell::isUnanswered).findFirst();
             if (column.failures().isEmpty() && open.isPresent() && cells.stream().allMatch(cell -> cell.verdict().isEmpty())) {
-                missing.put(column.kind(), open.get().gap().orElseThrow().label());
+                missing.put(column.kind(), UnansweredKinds.missing(open.get()));
             }
         }
         return missing;
@@ -113,9 +113,7 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
 
     /// Returns a sentence about the columns without any answer; it can be empty.
     public String omission() {
-        List<String> missing = Stream.of(FailureKind.values()).filter(unanswered::containsKey)
-                .map(kind -> "%s failures (%s)".formatted(kind.word(), unanswered.get(kind))).toList();
-        return missing.isEmpty() ? "" : "Unknown, because the design lacks the data: %s.".formatted(Names.listed(missing));
+        return UnansweredKinds.sentence(Stream.of(FailureKind.values()).filter(unanswered::containsKey).map(unanswered::get).toList());
     }
 
     private static List<Box> boxes(Collection<Optional<GoalColumn>> columns, Function<GoalColumn, Box> box) {
