@@ -47,6 +47,11 @@ public final class FateReasons {
     }
 
     public Optional<Phrase> phrase(Fate fate) {
+        Optional<Phrase> cause = cause(fate);
+        return new StartWaits(facts, outcome).of(fate).map(wait -> cause.map(first -> first.and(wait)).orElse(wait)).or(() -> cause);
+    }
+
+    private Optional<Phrase> cause(Fate fate) {
         Optional<Phrase> plain = fate.reason().map(FateReason::phrase);
         if (isOutscored(fate)) {
             return scores(fate).or(() -> plain);

@@ -6,7 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Gap;
+import org.quorate.simulate.explain.FateReasons;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -262,5 +264,30 @@ class RemoteAttemptsTest {
         assertThat(fenced(started)).containsExactly("edge");
         assertThat(started.warnings()).containsExactly(new Warning.DisabledFenced(List.of("edge")));
         assertThat(fenced(play.then("standby:node1"))).isEmpty();
+    }
+
+    @Test
+    void theReasonNamesTheAttemptsForWhichAGuestWaits() {
+        Designs designs = slowGroup(cluster()).guest("vm1", "guest1").location("vm1", "node3", "50").order("slow", "vm1").resource("web")
+                .confine("web", "guest1");
+
+        assertThat(reason(designs, "web", FAILS))
+                .isEqualTo("guest1 restarts; the start waits until all attempts to reconnect to edge have failed");
+        assertThat(reason(designs, "web", "node3")).isEqualTo("guest1 restarts");
+    }
+
+    @Test
+    void theReasonNamesTheRemoteNodeThatIsFencedAfterAGuestHasBooted() {
+        Designs designs = Designs.cluster().hosts(3).remote("edge").fenceEach().location("edge", "node1", "500").guest("vm1", "guest1")
+                .location("vm1", "node1", "50").resource("web").confine("web", "guest1");
+
+        assertThat(reason(designs, "web", "node1", FAILS))
+                .isEqualTo("guest1 restarts; the start waits for a failed reconnection and the fencing of edge");
+    }
+
+    private static String reason(Designs designs, String instance, String... events) {
+        Outcome outcome = Play.on(designs).then(events);
+        Fate fate = outcome.fates().stream().filter(each -> each.instance().equals(instance)).findFirst().orElseThrow();
+        return FateReasons.of(designs.facts(), outcome).text(fate);
     }
 }

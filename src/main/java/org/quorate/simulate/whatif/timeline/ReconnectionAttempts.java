@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Reconnection;
+import org.quorate.model.ElementId;
 import org.quorate.simulate.schedule.StartProbes;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.placement.AbsentRemote;
@@ -52,7 +53,7 @@ final class ReconnectionAttempts {
     private final List<Round> rounds = new ArrayList<>();
     /// The rounds that the current transition waits for, the longest first.
     private List<Round> awaited = List.of();
-    private final Map<Round, List<String>> delayed = new LinkedHashMap<>();
+    private final Map<Round, List<RecoveryAction>> delayed = new LinkedHashMap<>();
     private final List<TimelineStep> steps = new ArrayList<>();
 
     ReconnectionAttempts(Facts facts, Course course) {
@@ -127,7 +128,7 @@ final class ReconnectionAttempts {
         for (Round round : awaited) {
             if (round.end().typical() > otherwise.typical()
                     && StartProbes.includes(course.decision().problem(), action.fate().resource(), round.remote.name())) {
-                delayed.computeIfAbsent(round, _ -> new ArrayList<>()).add(action.fate().instance());
+                delayed.computeIfAbsent(round, _ -> new ArrayList<>()).add(action);
                 return When.later(otherwise, round.end());
             }
         }
@@ -136,7 +137,7 @@ final class ReconnectionAttempts {
 
     List<TimelineStep> steps() {
         List<TimelineStep> all = new ArrayList<>(steps);
-        delayed.forEach((round, instances) -> all.add(wait(round, instances.stream().distinct().toList())));
+        delayed.forEach((round, actions) -> all.add(wait(round, actions)));
         return all;
     }
 
@@ -144,7 +145,10 @@ final class ReconnectionAttempts {
         return round.remote.reconnection().interval() == 0 && course.plan().situation().gone().contains(round.remote.name());
     }
 
-    private TimelineStep wait(Round round, List<String> instances) {
+    /// The lane names the remote node, and the elements are the resources whose starts wait.
+    private TimelineStep wait(Round round, List<RecoveryAction> starts) {
+        List<String> instances = starts.stream().map(start -> start.fate().instance()).distinct().toList();
+        List<ElementId> waiting = starts.stream().map(start -> start.primitive().id()).distinct().toList();
         String name = round.remote.name();
         String text = "All attempts to reconnect to %s have failed. The start of %s has waited for a probe on that node."
                 .formatted(name, Names.listed(instances, Prose.MOST));
@@ -152,7 +156,7 @@ final class ReconnectionAttempts {
                 Durations.seconds(round.remote.reconnection().startTimeout()),
                 isFencedAgain(round) ? ", then a second fencing" : "");
         return new TimelineStep(Kind.RECONNECTION, Lane.of(Lane.Subject.REMOTE_NODES, List.of(name)), Ending.IN_VAIN, round.begin.typical(),
-                round.end().typical(), round.end().bound(), "attempts fail", text, List.of(), origin)
+                round.end().typical(), round.end().bound(), "attempts fail", text, waiting, origin)
                 .asMilestone("All attempts to reconnect to " + name + " have failed");
     }
 
