@@ -29,7 +29,8 @@ class PredictionLayoutTest {
                 RESOURCE   BEFORE   AFTER    DOWNTIME    WORST CASE  REASON
                 backup-1   remote1  stopped  indefinite  -           No eligible node is online
                                                                      (backup-1-on-remote1)
-                web-2      guest2   guest2   251 s       516 s       guest2 restarts
+                web-2      guest2   guest2   251 s       516 s       guest2 restarts; the start waits for a failed
+                                                                     reconnection and the fencing of remote1
                 vm-guest2  node1    node2    114 s       262 s       node1 is down
                 Unaffected services: web-1, db-3, mail-4, backup-2
 
@@ -54,19 +55,19 @@ class PredictionLayoutTest {
                 1 of 6 services meets its goals only under conditions.
 
                 Longest outage after each kind of failure:
-                SERVICE          CRASH    HOST     NETWORK      POWER  STORAGE
-                db-3             > 48 s   > 63 s   Unreachable  none   Stops
+                SERVICE          CRASH    HOST     NETWORK      POWER      STORAGE
+                db-3             > 48 s   > 63 s   Unreachable  No outage  Stops
                   goal           met if…  met if…
-                web-1…2, mail-4  48 s     63 s     Unreachable  none   Stops
-                backup-1…2       35 s     Stops    Stops        none   none
-                Quorum           Kept     Kept     Kept         Kept   Kept
+                web-1…2, mail-4  48 s     63 s     Unreachable  No outage  Stops
+                backup-1…2       35 s     Stops    Stops        No outage  No outage
+                Quorum           Kept     Kept     Kept         Kept       Kept
 
                 SERVICE          RACK                SITE   NODES
                 db-3             > 251 s             Stops  > 63 s
                   goal           met if…                    met if…
                 web-1…2, mail-4  251 s               Stops  63 s
                   goal           met, 49 s to spare
-                backup-1…2       Stops               Stops  none
+                backup-1…2       Stops               Stops  No outage
                 Quorum           Kept                Lost   Kept
 
                 Met if:  db-3 starts within 49 s.
@@ -126,8 +127,9 @@ class PredictionLayoutTest {
 
         assertThat(sweep.lines()).allMatch(line -> line.length() <= 80).noneMatch(line -> line.startsWith("s)"));
         assertThat(sweep.lines().dropWhile(line -> !line.startsWith("SERVICE")).takeWhile(line -> !line.startsWith("Quorum")))
-                .map(line -> line.split("  ")[0]).containsExactly("SERVICE", "web-1…2, mail-4", "db-3", "backup-1…2");
+                .map(line -> line.split("  ")[0]).containsExactly("SERVICE", "web-1…2, mail-4", "db-3", "backup-1 and backup-2");
         assertThat(sweep).containsOnlyOnce("SERVICE ").contains("Stops*").doesNotContain("probes at", "MEMORY NEEDED");
+        assertThat(sweep).contains("No outage, and quorum is kept, after these failures: network, power.");
     }
 
     @Test

@@ -24,7 +24,9 @@ import org.quorate.text.WordWrap;
 
 /// Prints the table of services and kinds of failure, with one row for each kind of service. `--verbose` adds the worst failure and the
 /// verdict of each cell. Columns that do not fit continue in a further table.
-record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
+///
+/// @param harmless the columns that a line below the table replaces
+record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out, List<GoalColumn> harmless) {
 
     private static final int MOST_ROWS = 8;
     private static final int MOST_NAMES = 3;
@@ -37,7 +39,29 @@ record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
     private record Line(String label, Function<GoalColumn, String> cell) {
     }
 
+    GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
+        this(facts, matrix, out, List.of());
+    }
+
+    /// Omits the columns without any outage if that saves a further table.
     void print() {
+        List<GoalColumn> omitted = shownColumns().stream().filter(this::isHarmless).toList();
+        GoalMatrixTable shorter = new GoalMatrixTable(facts, matrix, out, omitted);
+        boolean savesTable = !out.isVerbose() && !shorter.shownColumns().isEmpty() && shorter.tableCount() < tableCount();
+        (savesTable ? shorter : this).printTables();
+    }
+
+    private boolean isHarmless(GoalColumn column) {
+        boolean keepsQuorum = !column.failures().isEmpty() && column.withoutQuorum().isEmpty()
+                && !ClusterRows.isRequiredDuringMaintenance(matrix, column.kind());
+        return keepsQuorum && matrix.cells().stream().filter(cell -> cell.kind() == column.kind()).allMatch(GoalCell::isHarmless);
+    }
+
+    private int tableCount() {
+        return blocks(fittingLines(kindsOfService().stream().limit(MOST_ROWS).toList())).size();
+    }
+
+    private void printTables() {
         List<List<GoalRow>> kinds = kindsOfService();
         int shown = out.isVerbose() ? kinds.size() : Math.min(kinds.size(), MOST_ROWS);
         List<Line> lines = fittingLines(kinds.subList(0, shown));
@@ -50,6 +74,10 @@ record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
                 out.paragraph();
             }
             printTable(lines, columns);
+        }
+        if (!harmless.isEmpty()) {
+            List<String> words = harmless.stream().map(column -> column.kind().word()).toList();
+            out.line("No outage, and quorum is kept, after these failures: %s.".formatted(String.join(", ", words)));
         }
         if (!out.isVerbose() && matrix.cells().stream().anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED))) {
             out.line(Style.DIM, ACCEPTED_MARK + " This misses a goal, and the design accepts the risk.");
@@ -153,7 +181,7 @@ record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
     }
 
     private String value(GoalCell cell) {
-        return out.isVerbose() ? cell.value() : cell.briefValue() + (cell.is(GoalVerdict.ACCEPTED) ? ACCEPTED_MARK : "");
+        return cell.value() + (!out.isVerbose() && cell.is(GoalVerdict.ACCEPTED) ? ACCEPTED_MARK : "");
     }
 
     private static String failure(GoalCell cell) {
@@ -179,7 +207,7 @@ record GoalMatrixTable(Facts facts, GoalMatrix matrix, TextOutput out) {
     }
 
     private List<GoalColumn> shownColumns() {
-        return matrix.columns().stream().filter(this::isShown).toList();
+        return matrix.columns().stream().filter(column -> isShown(column) && !harmless.contains(column)).toList();
     }
 
     private boolean isShown(GoalColumn column) {

@@ -91,6 +91,13 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return is(GoalVerdict.MET) ? Optional.of(GoalVerdict.ACCEPTED) : verdict;
     }
 
+    /// Whether no failure interrupts the service or its instances, and nothing else needs attention.
+    public boolean isHarmless() {
+        boolean servesFully = worst.map(GoalTrial::effect).map(effect -> effect.state() == ServiceEffect.State.SERVES
+                && effect.downtime().isEmpty() && effect.uninterrupted() >= service.instances()).orElse(true);
+        return servesFully && gap.isEmpty() && (verdict.isEmpty() || is(GoalVerdict.MET)) && !mayLoseData() && manualSteps().isEmpty();
+    }
+
     /// Whether missing data leaves nothing to simulate.
     public boolean isUnanswered() {
         return worst().isEmpty() && gap().isPresent() && !isCutShort() && !isConditional();
@@ -135,28 +142,18 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
 
     /// Returns the first line of the cell: `41 s`, `> 12 s` if a part of the time is unknown, `39 of 40`, `Stops`, `No outage`.
     public String value() {
-        return value(ServiceEffect.State.SERVES.label());
-    }
-
-    /// Returns the same for a narrow column whose heading names the outage, where `none` suffices.
-    public String briefValue() {
-        return value("none");
-    }
-
-    private String value(String noOutage) {
         if (service.isDisabled()) {
             return "Disabled";
         }
         if (worst.isEmpty()) {
-            return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : noOutage;
+            return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : ServiceEffect.State.SERVES.label();
         }
         ServiceEffect effect = worst.get().effect();
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);
         if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.uninterrupted() < service.instances()))) {
             return (isTooFew ? effect.instances() : effect.uninterrupted()) + " of " + service.instances();
         }
-        return effect.downtime().map(Downtime::brief)
-                .orElse(effect.state() == ServiceEffect.State.SERVES ? noOutage : effect.state().label());
+        return effect.downtime().map(Downtime::brief).orElse(effect.state().label());
     }
 
     /// Returns the second line: the failure, `accepted`, or the missing data. It can be empty.
