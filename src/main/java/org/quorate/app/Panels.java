@@ -24,6 +24,7 @@ import org.quorate.app.panel.quorum.QuorumPanel;
 import org.quorate.app.panel.stack.StackPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
@@ -73,7 +74,8 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new FencingPanel(work.session(), work.fencing(), new CoverageCard(work.session(), work.tasks()), requests.go(),
                         setUpFencing),
                 new QuorumPanel(work.session(), work.tasks(), requests.go(), () -> work.actions().run(Command.IMPORT_INTO)),
-                new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
+                new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), Freshness.always(),
+                        requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),
                 new HistoryPanel(work.session(), notices), guardedFix);
     }

@@ -31,6 +31,7 @@ import org.quorate.app.view.services.ServicesView;
 import org.quorate.app.view.table.TableContext;
 import org.quorate.app.view.table.TableTabs;
 import org.quorate.app.view.table.TablesView;
+import org.quorate.app.widget.control.PendingMark;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
@@ -73,6 +74,7 @@ final class WorkArea {
                 table, goals), work.selection());
         work.check().listen(this::showFindings);
         views.followOverlay(work.check().freshness());
+        canvas.markFindings(new PendingMark(work.check().freshness()));
         views.all().forEach(view -> view.onServiceAdded(this::askForRequiredParameter));
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),

@@ -142,7 +142,12 @@ public final class Drawing {
     ///
     /// @param lit empty: all keep their colours
     public Drawing lighting(Optional<Set<BoxId>> lit) {
-        return new Drawing(scene, measure, prospect, directory, lit.map(Emphasis::of).orElse(Emphasis.ALL), traces);
+        return new Drawing(scene, measure, prospect, directory, new Emphasis(lit, lights.dimsBadges()), traces);
+    }
+
+    /// The same with the marks of findings dimmed, because a newer check is pending.
+    public Drawing dimmingBadges() {
+        return new Drawing(scene, measure, prospect, directory, new Emphasis(lights.boxes(), true), traces);
     }
 
     /// The same with other findings.
@@ -313,7 +318,7 @@ public final class Drawing {
     public Stream<Group> marks(Placed placed, View asked) {
         View view = scene.seen(asked).view();
         List<Group> marks = new ArrayList<>();
-        badge(placed, view).ifPresent(marks::add);
+        badge(placed, view).map(lights::onBadge).ifPresent(marks::add);
         traces.mark(placed, scene.seen(view)).ifPresent(marks::add);
         standing.tags(placed, view).stream().forEach(marks::add);
         return marks.stream();

@@ -12,21 +12,22 @@ import org.quorate.layout.BoxId;
 /// Selects the objects that keep their colours under an overlay. All others are dimmed but stay readable.
 ///
 /// @param boxes empty: everything
-record Emphasis(Optional<Set<BoxId>> boxes) {
-    static final Emphasis ALL = new Emphasis(Optional.empty());
+/// @param dimsBadges whether the findings are outdated
+record Emphasis(Optional<Set<BoxId>> boxes, boolean dimsBadges) {
+    static final Emphasis ALL = new Emphasis(Optional.empty(), false);
     private static final double SHARE = 0.35;
     private static final double TEXT_SHARE = 0.68;
-
-    static Emphasis of(Set<BoxId> boxes) {
-        return new Emphasis(Optional.of(boxes));
-    }
 
     /// A group as it is, or faded. Sites and racks are the ground for all others and stay.
     Group on(Group group) {
         if (group.layer() == Group.Layer.GROUND || boxes.map(lit -> lit.contains(group.id())).orElse(true)) {
             return group;
         }
-        return new Group(group.id(), group.name(), group.layer(), group.bounds(), group.shapes().stream().map(Emphasis::faded).toList());
+        return faded(group);
+    }
+
+    Group onBadge(Group badge) {
+        return dimsBadges ? faded(badge) : badge;
     }
 
     /// A cable is dimmed with its card, and a trunk with its switch. One that has failed or is missing is never dimmed.
@@ -39,6 +40,10 @@ record Emphasis(Optional<Set<BoxId>> boxes) {
             default -> true;
         };
         return isLit ? link : link.withFaint(true);
+    }
+
+    private static Group faded(Group group) {
+        return new Group(group.id(), group.name(), group.layer(), group.bounds(), group.shapes().stream().map(Emphasis::faded).toList());
     }
 
     private static Shape faded(Shape shape) {

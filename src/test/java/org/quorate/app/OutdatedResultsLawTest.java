@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import javafx.animation.PauseTransition;
+import javafx.scene.image.Image;
 import javafx.scene.input.Clipboard;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,7 @@ class OutdatedResultsLawTest {
         GOALS(Command.VIEW_GOALS, "node1", "status"),
         EXPORT(Command.VIEW_HARDWARE, "node1", "export"),
         WHAT_IF(Command.FAIL_SELECTION, "node1"),
+        WHAT_IF_STATUS(Command.FAIL_SELECTION, "node1", "status"),
         COMPARE(Command.COMPARE, "node1"),
         PRESENT(Command.PRESENT, "node1");
 
@@ -109,6 +113,29 @@ class OutdatedResultsLawTest {
             assertThat(ScreenWalk.read(() -> Clipboard.getSystemClipboard().getString())).isEqualTo("nothing");
         }
         Frames.until(() -> Clipboard.getSystemClipboard().getString().contains("shop"));
+    }
+
+    @Test
+    void theBadgesOnTheCanvasAreDimmedWhileOnlyTheCheckIsPending(TestWindow window) throws Exception {
+        window.open(Designs.cluster().hosts(2).design());
+        window.run(Command.VIEW_HARDWARE);
+        window.settle();
+        int marked = canvasChecksum(window);
+        try (AutoCloseable _ = window.pauseBackground()) {
+            Frames.after(() -> window.parts().work().check().refresh());
+            Change.awaitPatience();
+            assertThat(window.parts().area().canvas().getOpacity()).isEqualTo(1);
+            assertThat(canvasChecksum(window)).isNotEqualTo(marked);
+        }
+        window.settle();
+        assertThat(canvasChecksum(window)).isEqualTo(marked);
+    }
+
+    private static int canvasChecksum(TestWindow window) throws Exception {
+        Image picture = ScreenWalk.read(() -> window.parts().area().canvas().snapshot(null, null));
+        int width = (int) picture.getWidth();
+        return Arrays.hashCode(IntStream.range(0, width * (int) picture.getHeight())
+                .map(pixel -> picture.getPixelReader().getArgb(pixel % width, pixel / width)).toArray());
     }
 
     private static void show(Screen screen, TestWindow window) throws Exception {

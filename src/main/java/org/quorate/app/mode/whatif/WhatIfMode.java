@@ -129,7 +129,7 @@ public final class WhatIfMode implements Mode {
                 new DoubtNote(doubtsOfOutcomes));
         doubts.subscribe(this::narrowDoubts);
         playthrough.listen(this::narrowDoubts);
-        status = new StatusPanel(session, selection, tasks, () -> prediction(session), elements -> {
+        status = new StatusPanel(session, selection, tasks, () -> prediction(session), playthrough.freshness(), elements -> {
             selection.set(elements);
             views.reveal(elements);
         });

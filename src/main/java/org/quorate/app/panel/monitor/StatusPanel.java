@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
@@ -55,16 +56,18 @@ public final class StatusPanel implements Panel {
     private @Nullable Object about;
 
     /// @param prediction what to print now
+    /// @param source     whether the prediction is that of the present design and events
     /// @param go         selects objects and brings them into view
     public StatusPanel(DesignSession session, Selection selection, Tasks tasks, Supplier<Prediction> prediction,
-            Consumer<List<ElementId>> go) {
+            ObservableValue<Freshness> source, Consumer<List<ElementId>> go) {
         this.session = session;
         this.selection = selection;
         this.go = go;
         this.prediction = prediction;
         asking = new Newest(tasks);
-        pending = new PendingMark(asking.freshness());
-        copy.disableProperty().bind(asking.freshness().map(now -> now != Freshness.CURRENT));
+        ObservableValue<Freshness> freshness = Freshness.worse(source, asking.freshness());
+        pending = new PendingMark(freshness);
+        copy.disableProperty().bind(freshness.map(now -> now != Freshness.CURRENT));
         heading.setId("status-heading");
         heading.setGraphic(Icons.of("mdi2i-information", "info-icon"));
         heading.setMaxWidth(Double.MAX_VALUE);

@@ -93,6 +93,8 @@ public final class CanvasView extends Region implements DesignView {
     private Drawing drawing;
     private Drawing lit;
     private Optional<Set<BoxId>> lights = Optional.empty();
+    private boolean hasOutdatedFindings;
+    private boolean litDimsBadges;
     private boolean fitted;
     /// what stands in the place of the canvas
     private Optional<Lens> lent = Optional.empty();
@@ -198,6 +200,14 @@ public final class CanvasView extends Region implements DesignView {
             drawing = drawing.marking(findings);
             requestLayout();
         }
+    }
+
+    /// Dims the marks of findings while a check is overdue.
+    public void markFindings(PendingMark check) {
+        check.overdue().subscribe(isOverdue -> {
+            hasOutdatedFindings = isOverdue;
+            requestLayout();
+        });
     }
 
     /// Marks what is to stay as it is.
@@ -461,9 +471,11 @@ public final class CanvasView extends Region implements DesignView {
         if (!model.highlighted().isEmpty()) {
             wanted = Optional.of(drawing.along(model.highlighted()));
         }
-        if (!wanted.equals(lights) || lit.scene() != drawing.scene()) {
+        if (!wanted.equals(lights) || lit.scene() != drawing.scene() || litDimsBadges != hasOutdatedFindings) {
             lights = wanted;
-            lit = wanted.isEmpty() ? drawing : drawing.lighting(wanted);
+            litDimsBadges = hasOutdatedFindings;
+            Drawing marked = hasOutdatedFindings ? drawing.dimmingBadges() : drawing;
+            lit = wanted.isEmpty() ? marked : marked.lighting(wanted);
         }
     }
 
