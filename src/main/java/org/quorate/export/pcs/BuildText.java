@@ -2,7 +2,9 @@ package org.quorate.export.pcs;
 
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.ScriptText;
@@ -41,7 +43,7 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks, boole
         if (inserts().stream().anyMatch(insert -> spelling.secrets().isIn(insert.xml()))) {
             text.line(INDENTATION + "in_xml() { sed 's/&/\\&amp;/g; s/</\\&lt;/g; s/\"/\\&quot;/g' <<<\"$1\"; }");
         }
-        text.parts(parts, spelling, INDENTATION);
+        text.parts(withDistinctHeadings(), spelling, INDENTATION);
         text.lines("""
 
                     [[ -z ${1-} ]] || restore_agents
@@ -68,6 +70,24 @@ record BuildText(List<Part> parts, Spelling spelling, List<String> checks, boole
     static List<String> withoutInitialSet(String file) {
         return List.of("# The defaults below replace the set with which this distribution starts. That set would override them.",
                 "CIB_file=%s cibadmin --delete --xpath '//rsc_defaults/*[@id=\"%s\"][count(*)=1]'".formatted(file, InitialDefaults.SET_ID));
+    }
+
+    /// Resources keep the design's order, which affects their placement. If their kinds alternate, they share one heading.
+    private List<Part> withDistinctHeadings() {
+        List<String> headings = new ArrayList<>();
+        for (Part part : parts) {
+            if (isResources(part) && (headings.isEmpty() || !headings.getLast().equals(part.title()))) {
+                headings.add(part.title());
+            }
+        }
+        if (Set.copyOf(headings).size() == headings.size()) {
+            return parts;
+        }
+        return parts.stream().map(part -> isResources(part) ? new Part(part.section(), "Resources", part.steps()) : part).toList();
+    }
+
+    private static boolean isResources(Part part) {
+        return part.section().equals("resources");
     }
 
     private List<Step.Insert> inserts() {

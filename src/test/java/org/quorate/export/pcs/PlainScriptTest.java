@@ -156,4 +156,13 @@ class PlainScriptTest {
                 .isEqualTo(Comparison.exported(design, Map.of("bmc", "s3cret&<\"' `$(x)")));
         assertThat(folder.resolve("hacked")).doesNotExist();
     }
+
+    @Test
+    void resourcesWhoseKindsAlternateShareAHeadingAndKeepTheirOrder() {
+        String script = export(Designs.cluster().nodes(2).resource("first").guest("vm1", "guest1").resource("last").design());
+
+        assertThat(script).containsOnlyOnce("# Resources").doesNotContain("# Guest node VMs")
+                .containsSubsequence(" first ocf:", " vm1 ocf:", " last ocf:");
+        assertThat(export(Designs.cluster().nodes(2).guest("vm1", "guest1").resource("last").design())).contains("# Guest node VMs");
+    }
 }
