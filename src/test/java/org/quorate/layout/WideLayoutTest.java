@@ -126,10 +126,15 @@ class WideLayoutTest {
 
     @Test
     void threeSitesFillAWideScreen() throws Exception {
-        Rect all = Layouts.pack(read("window-look/three-sites.yaml")).showing(Set.of(), true).bounds();
+        Design design = read("window-look/three-sites.yaml");
+        Arrangement plain = Layouts.pack(design);
+        Rect all = plain.showing(Set.of(), true).bounds();
+        Rect labelled = LabelledLayout.of(plain, design.diagram(), design.topology()).showing(Set.of(), true).bounds();
 
         assertThat(all.width() / all.height()).isBetween(1.55, 2.0);
         assertThat(all.height()).isLessThan(1030);
+        assertThat(labelled.width() / labelled.height()).isBetween(1.6, 2.0);
+        assertThat(labelled.height()).isLessThan(1030);
     }
 
     @Test
