@@ -31,7 +31,7 @@ record StartWaits(Facts facts, Outcome outcome) {
         List<String> absent = Stream.concat(Stream.of(resource), vm.stream()).flatMap(started -> steps(Kind.RECONNECTION, started))
                 .flatMap(step -> step.lane().names().stream()).distinct().toList();
         if (!absent.isEmpty()) {
-            return Optional.of(Phrase.of("the start waits until all attempts to reconnect to %s have failed", Names.listed(absent, NAMED)));
+            return Optional.of(Phrase.of("the start waits for failing attempts to reconnect to %s", Names.listed(absent, NAMED)));
         }
         return vm.flatMap(guest -> afterBoot(resource, guest));
     }

@@ -272,7 +272,7 @@ class RemoteAttemptsTest {
                 .confine("web", "guest1");
 
         assertThat(reason(designs, "web", FAILS))
-                .isEqualTo("guest1 restarts; the start waits until all attempts to reconnect to edge have failed");
+                .isEqualTo("guest1 restarts; the start waits for failing attempts to reconnect to edge");
         assertThat(reason(designs, "web", "node3")).isEqualTo("guest1 restarts");
     }
 

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Reconnection;
@@ -54,7 +57,9 @@ final class ReconnectionAttempts {
     /// The rounds that the current transition waits for, the longest first.
     private List<Round> awaited = List.of();
     private final Map<Round, List<RecoveryAction>> delayed = new LinkedHashMap<>();
-    private final List<TimelineStep> steps = new ArrayList<>();
+    /// By remote node, the resources whose starts are scheduled again only after a running attempt.
+    private final Map<String, Set<ElementId>> behindAttempt = new HashMap<>();
+    private final List<Supplier<TimelineStep>> summaries = new ArrayList<>();
 
     ReconnectionAttempts(Facts facts, Course course) {
         this.course = course;
@@ -81,7 +86,7 @@ final class ReconnectionAttempts {
                 byText.computeIfAbsent(text(remote), _ -> new ArrayList<>()).add(remote);
             }
         }
-        byText.forEach((text, remotes) -> steps.add(summary(remotes, text, fenced)));
+        byText.forEach((text, remotes) -> summaries.add(() -> summary(remotes, text, fenced)));
     }
 
     private Optional<Round> round(AbsentRemote remote, When planned, When fenced) {
@@ -104,12 +109,18 @@ final class ReconnectionAttempts {
 
     /// Returns when an aborted transition has no attempt running. The attempts that are then due belong to the next transition.
     ///
-    /// @param idle when its other actions have ended
-    When awaitRunning(When aborted, When idle) {
+    /// @param idle      when its other actions have ended
+    /// @param postponed its actions that have not begun
+    When awaitRunning(When aborted, When idle, List<RecoveryAction> postponed) {
         When end = idle;
         for (Round round : rounds) {
             if (round.isPlanned && round.begin.typical() < aborted.typical()) {
-                end = When.later(end, round.end().typical() > aborted.typical() ? round.attemptEnd(aborted) : When.EVENTS);
+                When failed = round.end().typical() > aborted.typical() ? round.attemptEnd(aborted) : When.EVENTS;
+                end = When.later(end, failed);
+                if (failed.typical() > idle.typical()) {
+                    postponed.stream().filter(action -> action.deed() == Deed.START).map(start -> start.primitive().id())
+                            .forEach(behindAttempt.computeIfAbsent(round.remote.name(), _ -> new LinkedHashSet<>())::add);
+                }
             }
         }
         When next = end;
@@ -136,7 +147,7 @@ final class ReconnectionAttempts {
     }
 
     List<TimelineStep> steps() {
-        List<TimelineStep> all = new ArrayList<>(steps);
+        List<TimelineStep> all = new ArrayList<>(summaries.stream().map(Supplier::get).toList());
         delayed.forEach((round, actions) -> all.add(wait(round, actions)));
         return all;
     }
@@ -160,12 +171,13 @@ final class ReconnectionAttempts {
                 .asMilestone("All attempts to reconnect to " + name + " have failed");
     }
 
-    /// The step has no duration, because the services do not wait for these attempts.
-    private static TimelineStep summary(List<AbsentRemote> remotes, String text, When fenced) {
+    /// The step has no duration, because most services do not wait for these attempts. Its elements are those that do.
+    private TimelineStep summary(List<AbsentRemote> remotes, String text, When fenced) {
         List<String> names = remotes.stream().map(AbsentRemote::name).toList();
+        List<ElementId> waiting = names.stream().flatMap(name -> behindAttempt.getOrDefault(name, Set.of()).stream()).distinct().toList();
         String label = remotes.getFirst().reconnection().returnsByItself() ? "reconnection attempts" : "disconnected until a cleanup";
         return new TimelineStep(Kind.RECONNECTION, Lane.of(Lane.Subject.REMOTE_NODES, names), Ending.OPEN, fenced.typical(),
-                fenced.typical(), fenced.bound(), label, text.formatted(Names.listed(names, Prose.MOST)), List.of(), "");
+                fenced.typical(), fenced.bound(), label, text.formatted(Names.listed(names, Prose.MOST)), waiting, "");
     }
 
     /// Returns sentences with a placeholder for the names.

@@ -207,7 +207,7 @@ public final class Transitions {
                 unnoticed.remotes().stream().filter(isConnecting).map(late -> detection(late, aborted).end()))
                 .reduce(When.later(abort.time(), aborted.fenced()), When::later);
         When devicesEnd = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
-        When idle = attempts.awaitRunning(abort.time(), devicesEnd);
+        When idle = attempts.awaitRunning(abort.time(), devicesEnd, pending.stream().filter(hasBegun.negate()).toList());
         When finished = idle.plus(delay(facts), delay(facts));
         pending.removeIf(hasBegun);
         if (abort.hitsGuests()) {
