@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
+import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -63,7 +65,7 @@ class TwoRoomsTest {
             export(user);
             assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS);
         }
-        assertResult(window, "vm1", folder);
+        assertResult(window, "vm1", List.of(), folder);
     }
 
     /// The administrator's spreadsheets list the hosts with their cabling, and the VMs. Writing them is not counted.
@@ -86,7 +88,7 @@ class TwoRoomsTest {
             export(user);
             assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS_WITH_TABLES);
         }
-        assertResult(window, "vm-vm1", folder);
+        assertResult(window, "vm-vm1", List.of("/dev/disk/by-id/san-1-sbd"), folder);
     }
 
     private static void addServicesInTables(TrialUser user) throws TimeoutException {
@@ -120,12 +122,13 @@ class TwoRoomsTest {
         user.selectRows("resources", first, last);
     }
 
-    private static void assertResult(TestWindow window, String opaqueVm, Path folder) throws Exception {
+    /// @param sbdDisks those that advice has added
+    private static void assertResult(TestWindow window, String opaqueVm, List<String> sbdDisks, Path folder) throws Exception {
         Design design = TestWindow.read(window.home().resolve("rooms.yaml"));
 
         assertThat(errors(design)).isEmpty();
         assertThat(design.settings().waivers()).isEmpty();
-        assertHardware(design);
+        assertHardware(design, sbdDisks);
         assertPlacement(design, opaqueVm);
         assertThat(Files.readString(window.home().resolve("remotes.xml"))).contains("id=\"remote1\"", "id=\"remote2\"", "id=\"remote3\"",
                 "id=\"remote4\"").doesNotContain("id=\"pgsql\"");
@@ -233,7 +236,7 @@ class TwoRoomsTest {
         user.clickAndName("Save…", "remotes.xml");
     }
 
-    private static void assertHardware(Design design) {
+    private static void assertHardware(Design design, List<String> sbdDisks) {
         assertThat(List.of("node1", "node2", "node3", "remote1", "remote2", "remote3", "remote4")).extracting(name -> design.topology()
                 .find(design.topology().named(Host.class, name).orElseThrow().place(), Rack.class).flatMap(Rack::site).orElseThrow()
                 .value())
@@ -246,10 +249,11 @@ class TwoRoomsTest {
                     .map(level -> level.index() + " " + level.devices())).contains("1 [fence-" + node + "]",
                             "2 " + host.supplies().stream().map(supply -> "fence-" + supply.source().orElseThrow().value()).toList());
         });
+        Stream<String> data = Stream.of("/dev/mapper/lun1", "/dev/mapper/lun2", "/dev/mapper/lun3", "/dev/mapper/lun4");
         assertThat(design.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
-                .flatMap(lun -> lun.device().stream())).as("the volumes, apart from an SBD disk that advice adds")
-                .filteredOn(device -> !device.equals("/dev/disk/by-id/san-1-sbd"))
-                .containsExactly("/dev/mapper/lun1", "/dev/mapper/lun2", "/dev/mapper/lun3", "/dev/mapper/lun4");
+                .flatMap(lun -> lun.device().stream()))
+                .containsExactlyElementsOf(Stream.concat(data, sbdDisks.stream()).toList());
+        assertThat(design.topology().cluster().sbd().map(Sbd::disks).orElse(List.of())).isEqualTo(sbdDisks);
     }
 
     private static void assertPlacement(Design design, String opaqueVm) {
