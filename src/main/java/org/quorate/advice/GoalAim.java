@@ -78,7 +78,7 @@ final class GoalAim implements Aim {
                 .map(CellChange::now).filter(cell -> !isMissed(cell)).distinct().toList();
         List<GoalCell> met = cured.stream().filter(GoalCell::isPromised).toList();
         List<GoalCell> unknown = cured.stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).toList();
-        List<String> sentences = new ArrayList<>(metGoals(met));
+        List<String> sentences = new ArrayList<>();
         if (met.isEmpty()) {
             List<String> failures = weakness.misses().stream().map(miss -> miss.trial().failure().label()).distinct().toList();
             sentences.add("The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
@@ -116,7 +116,7 @@ final class GoalAim implements Aim {
     }
 
     /// Returns one sentence for each set of services.
-    private static List<String> metGoals(List<GoalCell> met) {
+    static List<String> metGoals(List<GoalCell> met) {
         List<List<GoalCell>> byGoal = Groups.of(met, GoalAim::goal);
         List<String> sentences = new ArrayList<>();
         for (List<List<GoalCell>> sameServices : Groups.of(byGoal, GoalAim::services)) {

@@ -8,15 +8,27 @@ import org.quorate.simulate.goal.GoalMiss;
 
 /// The result of advice, as the simulations of the changed design show it.
 ///
-/// @param text       one or more sentences
+/// @param remarks    sentences on anything but the goals that are met
 /// @param metGoals   the cells that were missed, and are then met, possibly on conditions
 /// @param conditions the missing facts on which that depends
 /// @param isCertain  false if the change leaves a verdict unknown, for a reason that the design did not have before
 /// @param tightest   the recovery with the least time to spare, if that is little
-public record Promise(String text, List<GoalCell> metGoals, List<Assumption> conditions, boolean isCertain, Optional<Recovery> tightest) {
+public record Promise(String remarks, List<GoalCell> metGoals, List<Assumption> conditions, boolean isCertain,
+        Optional<Recovery> tightest) {
 
     /// A recovery that stays within its time limit.
     ///
     /// @param trial as the miss of a goal without any downtime, so that it can be explained
     public record Recovery(GoalMiss trial, long secondsLeft) {}
+
+    public String text() {
+        return text(List.of(this));
+    }
+
+    /// Words the results of several pieces of advice together, with each goal once.
+    static String text(List<Promise> promises) {
+        List<String> sentences = GoalAim.metGoals(promises.stream().flatMap(each -> each.metGoals.stream()).toList());
+        promises.stream().map(Promise::remarks).filter(remarks -> !remarks.isEmpty()).distinct().forEach(sentences::add);
+        return String.join(" ", sentences);
+    }
 }

@@ -30,7 +30,7 @@ record StepText(FinalEdit edit, Part part) {
             lines.add(new Line(Role.CHANGE, instruction + (unsafe.contains(instruction) ? FinalEdit.UNSAFE_MARK : "") + "."));
         }
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
-        detail("Result", part.advice().stream().map(each -> each.promise().text()), lines);
+        detail("Result", Stream.of(Promise.text(part.advice().stream().map(Advice::promise).toList())), lines);
         List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
                 lines);
