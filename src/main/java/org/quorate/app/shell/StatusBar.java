@@ -3,6 +3,7 @@ package org.quorate.app.shell;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableBooleanValue;
+import javafx.beans.value.ObservableValue;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -44,12 +45,18 @@ public final class StatusBar extends HBox {
         work.setVisible(!running.isEmpty());
         if (!running.isEmpty()) {
             RunningTask task = running.getFirst();
-            ProgressBar bar = new ProgressBar();
-            bar.progressProperty().bind(task.shareProperty());
             Button cancel = Buttons.of("Cancel", "mdi2c-close", task::cancelByUser);
             cancel.setId("status-cancel");
             cancel.getStyleClass().addAll("flat", "small");
-            work.getChildren().addAll(new Label(task.title()), bar, cancel);
+            work.getChildren().addAll(stillBar(task.shareProperty()), new Label(task.title() + "…"), cancel);
         }
+    }
+
+    /// Moves in tenths, and is hidden while the share is unknown. An animated bar would take CPU time from the work.
+    private static ProgressBar stillBar(ObservableValue<Number> share) {
+        ProgressBar bar = new ProgressBar(0);
+        bar.progressProperty().bind(share.map(reached -> Math.max(0, Math.floor(reached.doubleValue() * 10) / 10)));
+        bar.visibleProperty().bind(share.map(reached -> reached.doubleValue() >= 0));
+        return bar;
     }
 }
