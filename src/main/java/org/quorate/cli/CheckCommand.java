@@ -152,7 +152,7 @@ final class CheckCommand implements Callable<Integer> {
             Design said = assuming.in(design.design());
             Checker checker = search.apply(design.checkedBy(profiling.checker(rules, said, design.name())));
             Facts facts = Facts.of(said.topology());
-            CheckResult ofRules = design.places().withLines(checker.check(said, facts));
+            CheckResult ofRules = design.places().withLines(checker.checkInParallel(said, facts));
             GoalMatrix goals = checker.goals(said, facts, ofRules);
             boolean grouped = format == Format.text || format == Format.json;
             if (grouped && FixForecast.applies(said, ofRules)) {
