@@ -63,7 +63,7 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         Design before = unchanged.design();
         List<String> manualWork = changed.candidates().flatMap(each -> each.manualWork().stream()).distinct().toList();
         AdvicePrice price = new AdvicePrice(NeededHardware.between(before.topology(), changed.design().topology()),
-                Interruptions.ofProposal(before, edit.apply(before), unchanged.facts().observed(), false), manualWork, guard.prices(),
+                Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), manualWork, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();
         return new Proved(new Advice(weakness, changed.edits().stream().map(Edit::label).toList(), edit,

@@ -1,9 +1,12 @@
 package org.quorate.advice;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
@@ -14,6 +17,9 @@ import org.quorate.compose.consequences.RefusedEdit;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Status;
@@ -24,7 +30,8 @@ import org.quorate.text.Ranges;
 /// A design after some candidates.
 ///
 /// @param isUnsafe whether a change is known to be unsafe before any simulation
-record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean isUnsafe) {
+/// @param moved    the objects that the changes have put into another place
+record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean isUnsafe, Set<ElementId> moved) {
 
     private static final int LISTED = 2;
 
@@ -62,7 +69,7 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
     /// The candidates see the user's own agents, as the facts do.
     static ChangedDesign of(CheckedDesign unchanged) {
         Topology topology = unchanged.design().topology().withOwnAgents(unchanged.facts().topology().ownAgents());
-        return new ChangedDesign(List.of(), unchanged.design().withTopology(topology), unchanged.facts(), false);
+        return new ChangedDesign(List.of(), unchanged.design().withTopology(topology), unchanged.facts(), false, Set.of());
     }
 
     Cost costWith(Change next, Topology unchanged) {
@@ -74,7 +81,8 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
 
     /// Adds a change with one candidate, and its consequences. It joins an earlier change of the same cure, if that has the same effort.
     ///
-    /// @return empty if it is refused, reverses a decision of the owner or an earlier change, or fails the guard's screening
+    /// @return empty if it is refused, reverses a decision of the owner or an earlier change, moves an object a second time, or fails the
+    ///         guard's screening
     Optional<ChangedDesign> with(Change next) {
         Candidate candidate;
         try {
@@ -83,6 +91,11 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
             return Optional.empty();
         }
         Design changed = candidate.edit().apply(design);
+        Set<ElementId> allMoved = new HashSet<>(movedIn(changed));
+        if (!Collections.disjoint(moved, allMoved)) {
+            return Optional.empty();
+        }
+        allMoved.addAll(moved);
         Facts after = Facts.of(changed.topology(), Status.ifHealthy(facts.observed()));
         if (changed.equals(design) || isUndoneIn(changed) || !OwnerDecisions.areKept(design, facts, changed, after)
                 || !ChangeGuard.passesScreening(facts, after)) {
@@ -91,7 +104,19 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
         List<Change> all = new ArrayList<>(changes);
         all.add(!all.isEmpty() && continues(all.getLast(), next) ? all.removeLast().with(candidate)
                 : new Change(next.cure(), next.isWayRound(), List.of(candidate)));
-        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after)));
+        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after),
+                Set.copyOf(allMoved)));
+    }
+
+    private List<ElementId> movedIn(Design changed) {
+        List<ElementId> ids = new ArrayList<>();
+        for (PhysicalElement object : design.topology().all(PhysicalElement.class).toList()) {
+            Optional<ElementId> place = PlaceTree.place(object);
+            if (changed.topology().find(object.id()).filter(later -> !PlaceTree.place(later).equals(place)).isPresent()) {
+                ids.add(object.id());
+            }
+        }
+        return ids;
     }
 
     static boolean continues(Change earlier, Change next) {

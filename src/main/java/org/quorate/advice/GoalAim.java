@@ -56,11 +56,12 @@ final class GoalAim implements Aim {
                 : cause.misses().stream().mapToInt(miss -> WIDEST_FIRST.indexOf(miss.kind())).min().orElseThrow();
     }
 
+    /// Only a design without symptoms needs its conditions, and the rules that cannot change a verdict.
     @Override
     public List<Symptom> symptoms(Weakness weakness, CheckedDesign before, CheckedDesign after) {
         Set<Object> wanted = weakness.keys();
         Set<GoalMiss> open = new LinkedHashSet<>();
-        for (CellChange change : changes(before, after)) {
+        for (CellChange change : new ResultComparison(before.facts(), after.facts()).cells(before.goals(), after.misses())) {
             String service = change.old().orElse(change.now()).service().name();
             change.now().openMisses().stream().filter(miss -> wanted.contains(GoalSymptom.key(service, miss))).forEach(open::add);
             open.addAll(change.addedMisses());

@@ -61,9 +61,7 @@ record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search sear
                 }
                 open = aim.weaknesses(current, settled);
             }
-            if (!open.isEmpty()) {
-                progress.accept(new Plan(List.copyOf(proposals), false));
-            }
+            progress.accept(new Plan(List.copyOf(proposals), open.isEmpty()));
         }
         return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,6 +42,10 @@ import org.quorate.simulate.whatif.WhatIf;
 public final class Checker {
 
     private static final String OFF = "off";
+
+    private static final class KeptChecks {
+        private final Map<Rule, Lazy<CheckResult>> byRule = new ConcurrentHashMap<>();
+    }
 
     private final Rules rules;
     private final Map<String, String> severities;
@@ -121,12 +126,31 @@ public final class Checker {
     /// The same with some of the rules, chosen by id.
     public CheckResult check(Design design, Facts facts, Predicate<String> only) {
         return together(LongWork.map("checking", rules.checks().stream().filter(rule -> only.test(rule.id())).toList(),
-                rule -> check(rule, described(design), described(design, facts))));
+                keptChecks(design, facts)));
     }
 
     /// The same on all processors, for somebody who waits for it.
     public CheckResult checkInParallel(Design design, Facts facts) {
-        return together(LongWork.mapInParallel("checking", rules.checks(), rule -> check(rule, described(design), described(design, facts))));
+        return together(LongWork.mapInParallel("checking", rules.checks(), keptChecks(design, facts)));
+    }
+
+    /// The result of each rule is kept with the facts, so that the verdicts, the advisor and the report start from the window's findings.
+    /// A profile creates its custom rules each time that it is read, so they run again.
+    private Function<Rule, CheckResult> keptChecks(Design written, Facts plain) {
+        Design design = described(written);
+        Facts facts = described(written, plain);
+        Map<Rule, Lazy<CheckResult>> kept = facts.keep(KeptChecks.class, inputs(design), KeptChecks::new).byRule;
+        return rule -> rules.isCustom(rule) || isOmitted(rule) ? check(rule, design, facts)
+                : kept.computeIfAbsent(rule, _ -> new Lazy<>(() -> check(rule, design, facts))).get();
+    }
+
+    /// Returns all that a built-in rule reads, apart from the facts.
+    private Object inputs(Design design) {
+        return List.of(rules.ids(), severities, today.get(), design.info(), design.settings(), design.goals(), design.scenarios());
+    }
+
+    private boolean isOmitted(Rule rule) {
+        return isForCluster && !rule.appliesToClusters();
     }
 
     /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
@@ -139,7 +163,13 @@ public final class Checker {
         return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> checked);
     }
 
-    /// The same without the effect of findings.
+    /// The same for a caller that reads only the misses; see [GoalSearch#misses].
+    GoalMatrix misses(Design design, Facts facts) {
+        return withDoubts(each -> goalSearch(design, each).misses(described(design), today.get()), design, facts,
+                () -> possibleDoubts(design, facts));
+    }
+
+    /// Returns the required verdicts without the effect of findings.
     GoalMatrix simulatedGoals(Design design, Facts facts) {
         if (!design.hasGoals() && design.scenarios().isEmpty()) {
             return GoalMatrix.EMPTY;
@@ -276,7 +306,7 @@ public final class Checker {
     }
 
     private CheckResult apply(Rule rule, Design design, Facts facts) {
-        if (isForCluster && !rule.appliesToClusters()) {
+        if (isOmitted(rule)) {
             return new CheckResult(List.of(), List.of(), List.of());
         }
         Optional<CheckResult.Unjudged> missing = skipped(rule, design, facts);

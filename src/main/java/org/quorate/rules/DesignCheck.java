@@ -84,6 +84,11 @@ public final class DesignCheck implements CheckedDesign {
     }
 
     @Override
+    public GoalMatrix misses() {
+        return checker.misses(design, facts);
+    }
+
+    @Override
     public boolean masks(Finding later) {
         return checker.rules().isSuppressed(later, allFindings()) || concernsUnfencedNode(later) || concernsStoppedResources(later)
                 || concernsRefusedOptions(later);

@@ -60,10 +60,12 @@ class AdviceLawTest {
     /// Checks the saved design, which shares no result with the search.
     static void assertPromisesAreKept(Design start, Plan plan) throws UnusableFileException {
         CheckedDesign before = DesignCheck.of(Advise.CHECKER, start);
+        assertThat(before.misses().misses()).as("the misses without conditions").isEqualTo(before.goals().misses());
         for (Advice advice : plan.advice()) {
             Design saved = DesignText.parse("saved", DesignText.print(advice.edit().apply(before.design()), Comments.NONE)).design();
             CheckedDesign after = DesignCheck.of(Advise.CHECKER, saved);
 
+            assertThat(missed(after.misses().misses())).as("the misses without conditions").isEqualTo(missed(after.goals().misses()));
             assertThat(missed(after.goals().misses())).as(advice.text()).doesNotContainAnyElementsOf(missed(advice.weakness().misses()))
                     .isSubsetOf(missed(before.goals().misses()));
             assertThat(newlyPromised(before, after)).as(advice.text())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
@@ -12,6 +13,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Port;
+import org.quorate.model.Rack;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.DesignCheck;
@@ -45,5 +47,23 @@ class ChangedDesignTest {
         assertThat(changed.facts().links().network(1)).contains(port.network());
         assertThat(changed.edit().apply(design).topology().cluster().corosync().links()).hasSize(2);
         assertThat(changed.edit().assumed()).containsExactly(new Assumed("Corosync link 1", "ring1"));
+    }
+
+    @Test
+    void anObjectIsMovedOnlyOnce() {
+        Design design = Designs.cluster().rack("r1").rack("r2").rack("r3").hosts(2).place("host1", "r1").place("host2", "r1").design();
+
+        ChangedDesign once = ChangedDesign.of(DesignCheck.of(Advise.CHECKER, design)).with(move(design, "host1", "r2")).orElseThrow();
+        ChangedDesign both = once.with(move(design, "host2", "r3")).orElseThrow();
+
+        assertThat(once.with(move(design, "host1", "r1"))).isEmpty();
+        assertThat(both.with(move(design, "host1", "r3"))).isEmpty();
+    }
+
+    private static ChangedDesign.Change move(Design design, String host, String rack) {
+        Optional<ElementId> place = design.topology().named(Rack.class, rack).map(Rack::id);
+        Edit edit = Edit.put("Move " + host, design.topology().named(Host.class, host).orElseThrow().withPlace(place));
+        Candidate candidate = new Candidate(edit, Optional.empty(), Candidate.Effort.MACHINE, List.of(), false);
+        return new ChangedDesign.Change(_ -> List.of(candidate), false, List.of(candidate));
     }
 }

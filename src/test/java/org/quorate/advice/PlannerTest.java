@@ -52,6 +52,15 @@ class PlannerTest {
         assertThat(cost(start, plan.advice().getLast())).isLessThan(cost(start, firstFinish));
     }
 
+    @Test
+    void theOnlyStepIsReportedBeforeThePlanIsClosed() {
+        List<Plan> parts = new ArrayList<>();
+
+        Plan plan = Advise.advisor(requiring(read("san-one-switch"), FailureKind.STORAGE)).forGoals(parts::add);
+
+        assertThat(parts).singleElement().extracting(Plan::proposals).isEqualTo(plan.proposals().subList(0, 1));
+    }
+
     private static long cost(CheckedDesign start, Advice last) {
         return NeededHardware.weight(start.design().topology(), last.after().design().topology());
     }

@@ -26,6 +26,9 @@ public interface CheckedDesign {
     /// The same without the effect of findings.
     GoalMatrix simulatedGoals();
 
+    /// Returns cells with the same misses as [#goals], in less time. Their verdicts and conditions do not count.
+    GoalMatrix misses();
+
     /// Whether a finding of a changed design could not be reported for this one, even if its cause was already present.
     boolean masks(Finding later);
 

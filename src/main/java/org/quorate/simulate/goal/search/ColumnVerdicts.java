@@ -31,13 +31,14 @@ final class ColumnVerdicts {
 
     private final FailureKind kind;
     private final Function<Boolean, KindSearch> searches;
-    private final ColumnConditions conditions;
+    private final Optional<ColumnConditions> conditions;
     private final List<Settings.Waiver> waivers;
     private final Map<KindSearch, MoveSearch> repeats = new HashMap<>();
 
-    /// @param searches returns the search with or without maintenance
-    /// @param waivers  those that have not expired
-    ColumnVerdicts(FailureKind kind, Function<Boolean, KindSearch> searches, ColumnConditions conditions,
+    /// @param searches   returns the search with or without maintenance
+    /// @param conditions empty if only the misses of the cells are read
+    /// @param waivers    those that have not expired
+    ColumnVerdicts(FailureKind kind, Function<Boolean, KindSearch> searches, Optional<ColumnConditions> conditions,
             List<Settings.Waiver> waivers) {
         this.conditions = conditions;
         this.kind = kind;
@@ -92,9 +93,9 @@ final class ColumnVerdicts {
         List<Assumption> assumed = List.of();
         if (gap.isEmpty() && misses.stream().noneMatch(GoalMiss::isOpen)) {
             gap = extent.gap(holds);
-            if (gap.isEmpty()) {
-                ColumnConditions.Found found =
-                        conditions.of(service, requirement, requirement != SURVIVAL, all, failure -> waiver(service, failure).isPresent());
+            if (gap.isEmpty() && conditions.isPresent()) {
+                ColumnConditions.Found found = conditions.get().of(service, requirement, requirement != SURVIVAL, all,
+                        failure -> waiver(service, failure).isPresent());
                 gap = found.extent().gap(holds);
                 assumed = gap.isEmpty() ? found.conditions() : List.of();
                 gap = gap.or(() -> Conditions.gap(requirement == SURVIVAL ? "This result holds" : "Met", found.conditions()));

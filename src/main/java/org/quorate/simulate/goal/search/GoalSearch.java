@@ -104,6 +104,14 @@ public final class GoalSearch {
         return matrix(design, today, new Requirements(facts, design).kinds());
     }
 
+    /// Returns the required cells without their conditions, which cause no miss and take most of the time. Only the misses count.
+    public GoalMatrix misses(Design design, LocalDate today) {
+        List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
+        Requirements requirements = new Requirements(facts, design);
+        List<GoalColumn> columns = requirements.kinds().stream().distinct().sorted().map(this::column).toList();
+        return new GoalMatrix(columns, cells(columns, requirements, waivers, false), List.of(), List.of());
+    }
+
     /// Returns all kinds of single failure, and the others that are required.
     public GoalMatrix all(Design design, LocalDate today) {
         return including(design, today, FailureKind.SINGLE);
@@ -120,9 +128,7 @@ public final class GoalSearch {
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
         Requirements requirements = new Requirements(facts, design);
         List<GoalColumn> columns = kinds.stream().distinct().sorted().map(this::column).toList();
-        List<List<GoalCell>> byColumn = columns.stream().map(column -> cells(column, requirements, waivers)).toList();
-        List<GoalCell> cells = IntStream.range(0, byColumn.isEmpty() ? 0 : byColumn.getFirst().size()).boxed()
-                .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
+        List<GoalCell> cells = cells(columns, requirements, waivers, true);
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
         List<Assumption> notes = columns.isEmpty() ? List.of() : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns));
@@ -168,10 +174,19 @@ public final class GoalSearch {
         return context.get().runner().plan(failure);
     }
 
-    private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers) {
+    private List<GoalCell> cells(List<GoalColumn> columns, Requirements requirements, List<Settings.Waiver> waivers,
+            boolean withConditions) {
+        List<List<GoalCell>> byColumn = columns.stream().map(column -> cells(column, requirements, waivers, withConditions)).toList();
+        return IntStream.range(0, byColumn.isEmpty() ? 0 : byColumn.getFirst().size()).boxed()
+                .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
+    }
+
+    private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers, boolean withConditions) {
         FailureKind kind = column.kind();
+        ColumnConditions conditions =
+                new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits, waivers);
         ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance),
-                new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits, waivers), waivers);
+                withConditions ? Optional.of(conditions) : Optional.empty(), waivers);
         Optional<GoalGap> common = missing.of(kind);
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {
