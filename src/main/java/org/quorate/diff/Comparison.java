@@ -37,7 +37,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Two designs of one cluster. Immutable.
+/// Two designs of one cluster. It finds their differences at once, and checks and simulates them on demand. Safe for several threads.
 public final class Comparison {
 
     /// so many differences are taken back one by one
@@ -61,12 +61,14 @@ public final class Comparison {
     private final List<ObjectChange> paperwork;
     private final int elsewhere;
     /// empty: not even the paperwork differs
-    private final Optional<Judged> examined;
-    /// the same, but also empty if only the paperwork differs
-    private final Optional<Judged> judged;
+    private final Optional<Sides> sides;
+    private final Lazy<Judged> judgement = new Lazy<>(this::judge);
     /// A script needs no failures, so they are simulated on demand.
     private final Lazy<Impact> impact = new Lazy<>(this::simulate);
     private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
+
+    private record Sides(Alignment aligned, Facts earlier, Facts later) {
+    }
 
     /// Both designs as the rules and the scheduler see them.
     private record Judged(Alignment aligned, Verdicts old, Verdicts now, GoalComparison goals, List<ResourceMove> moves,
@@ -78,7 +80,7 @@ public final class Comparison {
     }
 
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
-            boolean isOfCluster) {
+            boolean isOfCluster, KnownFacts known) {
         this.before = before;
         this.after = after;
         this.kept = kept;
@@ -93,8 +95,13 @@ public final class Comparison {
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         // Goals, typical times and accepted risks can change a result although the cluster is the same.
-        examined = all().isEmpty() ? Optional.empty() : Optional.of(judge());
-        judged = examined.filter(_ -> !changes.isEmpty());
+        sides = all().isEmpty() ? Optional.empty() : Optional.of(align(known));
+    }
+
+    private Sides align(KnownFacts known) {
+        Alignment aligned = Alignment.of(before, deployed, all());
+        Facts earlier = facts(aligned.before(), known);
+        return new Sides(aligned, earlier, facts(aligned.after(), new KnownFacts(List.of(earlier)).and(known)));
     }
 
     static Optional<Observed> startingStatus(Design before, Optional<Observed> status) {
@@ -106,20 +113,30 @@ public final class Comparison {
     ///
     /// @param status how it stands, if its CIB says so
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker) {
-        return of(before, after, status, checker, List.of(), false);
+        return of(before, after, status, checker, KnownFacts.NONE);
+    }
+
+    /// The same for a caller that may have the facts of either design.
+    public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, KnownFacts known) {
+        return of(before, after, status, checker, List.of(), false, known);
     }
 
     /// Compares a cluster's files with a design. The settings of the cluster's operators are listed as differences, but the script keeps
     /// them, and so does every prediction.
     public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker) {
+        return keepingSettings(cluster, after, status, checker, KnownFacts.NONE);
+    }
+
+    /// The same for a caller that may have the facts of either design.
+    public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker, KnownFacts known) {
         return of(cluster, after, status, checker,
-                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList(), true);
+                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList(), true, known);
     }
 
     private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
-            boolean isOfCluster) {
+            boolean isOfCluster, KnownFacts known) {
         return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker, kept,
-                isOfCluster);
+                isOfCluster, known);
     }
 
     /// Returns the settings of operators that are among the [#changes], but that the script does not change.
@@ -150,10 +167,26 @@ public final class Comparison {
         return Status.ifHealthy(status);
     }
 
+    /// Returns the facts of both designs, which a later comparison can use again.
+    public KnownFacts facts() {
+        return sides.map(both -> new KnownFacts(List.of(both.earlier(), both.later()))).orElse(KnownFacts.NONE);
+    }
+
+    /// Returns empty if not even the paperwork differs.
+    private Optional<Judged> examined() {
+        return sides.map(_ -> judgement.get());
+    }
+
+    /// Also returns empty if only the paperwork differs.
+    private Optional<Judged> judged() {
+        return changes.isEmpty() ? Optional.empty() : examined();
+    }
+
     private Judged judge() {
-        Alignment aligned = Alignment.of(before, deployed, all());
-        Facts earlier = facts(aligned.before());
-        Facts later = aligned.before().topology().equals(aligned.after().topology()) ? earlier : facts(aligned.after());
+        Sides both = sides.orElseThrow();
+        Alignment aligned = both.aligned();
+        Facts earlier = both.earlier();
+        Facts later = both.later();
         Verdicts old = Verdicts.of(aligned.before(), earlier, checker, Scope.everything(List.of()));
         Verdicts now = Verdicts.of(aligned.after(), later, checker, Scope.everything(List.of()));
         return new Judged(aligned, old, now, new GoalComparison(checker, aligned, old, now),
@@ -161,21 +194,26 @@ public final class Comparison {
                 changes.isEmpty() ? List.of() : Hazards.of(before, OperatorSettings.keep(kept, after), changes, earlier, later));
     }
 
+    /// A design with some differences taken back can be one of the two sides.
     private Facts facts(Design design) {
-        return Facts.withoutFixes(checker.described(design).topology(), status);
+        return facts(design, facts());
+    }
+
+    private Facts facts(Design design, KnownFacts known) {
+        return known.of(checker.described(design).topology(), status);
     }
 
     private Impact simulate() {
-        Judged sides = examined.orElseThrow();
+        Judged both = examined().orElseThrow();
         List<FailureHarms.Pair> pairs = List.of();
         List<Consequence> all = new ArrayList<>();
         if (!changes.isEmpty()) {
-            pairs = Outcomes.of(sides.old(), sides.now())
+            pairs = Outcomes.of(both.old(), both.now())
                     .telling(changes.stream().flatMap(change -> change.element().stream()).collect(Collectors.toSet()));
-            all.addAll(Verdicts.between(sides.old(), sides.now(), Scope.everything(pairs)));
+            all.addAll(Verdicts.between(both.old(), both.now(), Scope.everything(pairs)));
         }
-        all.addAll(sides.goals().verdicts());
-        WorseResults results = sides.goals().results(all);
+        all.addAll(both.goals().verdicts());
+        WorseResults results = both.goals().results(all);
         all.addAll(results.consequences());
         return new Impact(pairs, results, all.stream().sorted(Comparator.comparingInt(Consequence::rank)).toList());
     }
@@ -219,7 +257,7 @@ public final class Comparison {
 
     /// What Pacemaker does when everything runs as the status or else the earlier design says, and the later one is pushed.
     public List<ResourceMove> moves() {
-        return judged.map(Judged::moves).orElse(List.of());
+        return judged().map(Judged::moves).orElse(List.of());
     }
 
     /// How many resources that interrupts. Fence devices do not count: they fence wherever they run.
@@ -234,12 +272,12 @@ public final class Comparison {
 
     /// What is true of one of them only, the worst first, gains last.
     public List<Consequence> consequences() {
-        return examined.isEmpty() ? List.of() : impact.get().consequences();
+        return sides.isEmpty() ? List.of() : impact.get().consequences();
     }
 
     /// Returns the services that were not simulated at every place, because the search was cut short.
     public List<String> cutShort() {
-        return examined.map(each -> each.goals().cutShort()).orElse(List.of());
+        return examined().map(each -> each.goals().cutShort()).orElse(List.of());
     }
 
     /// The same as a sentence; empty if the search was complete.
@@ -250,12 +288,12 @@ public final class Comparison {
 
     /// Returns the verdict on the goals of the later design in one sentence, with the earlier verdict if that differs.
     public Optional<String> goalVerdict() {
-        return examined.map(Judged::goals).flatMap(GoalComparison::headline);
+        return examined().map(Judged::goals).flatMap(GoalComparison::headline);
     }
 
     /// Groups the consequences that differ only in their objects, in the order of the first of each group.
     public List<SimilarConsequences> grouped(List<Consequence> consequences) {
-        return judged.map(both -> SimilarConsequences.of(consequences, both.old(), both.now()))
+        return judged().map(both -> SimilarConsequences.of(consequences, both.old(), both.now()))
                 .orElseGet(() -> SimilarConsequences.ofResults(consequences, after.topology().elements()).toList());
     }
 
@@ -267,34 +305,34 @@ public final class Comparison {
 
     /// That of the earlier design; empty if it has no status, or nothing was simulated.
     public Optional<StartState> startState() {
-        return judged.filter(_ -> status.isPresent()).map(both -> StartState.of(both.old().facts()));
+        return judged().filter(_ -> status.isPresent()).map(both -> StartState.of(both.old().facts()));
     }
 
     /// Every single failure, tried on both.
     public List<Survival> survival() {
-        return judged.map(both -> Survival.of(Outcomes.of(both.old(), both.now()), consequences()))
+        return judged().map(both -> Survival.of(Outcomes.of(both.old(), both.now()), consequences()))
                 .orElse(List.of());
     }
 
     /// Returns what each design survives, and the equipment in which they differ; empty if nothing differs.
     public Optional<VariantSummary> summary() {
-        return examined.map(both -> both.goals().variants());
+        return examined().map(both -> both.goals().variants());
     }
 
     /// Steps on the way that no script takes unasked.
     public List<Hazard> hazards() {
-        return judged.map(Judged::hazards).orElse(List.of());
+        return judged().map(Judged::hazards).orElse(List.of());
     }
 
     /// What is wrong with the later design, a sentence each; nothing is asked when nothing differs.
     public List<String> errors() {
-        return judged.stream().flatMap(both -> Stream.concat(both.now().checked().errors().stream(), both.goals().errors().stream()))
+        return judged().stream().flatMap(both -> Stream.concat(both.now().checked().errors().stream(), both.goals().errors().stream()))
                 .toList();
     }
 
     /// Returns options with the errors and the verdict, for the header of the script.
     public ExportOptions scriptOptions() {
-        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(examined.map(each -> each.goals().summary()).orElse(List.of()))
+        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(examined().map(each -> each.goals().summary()).orElse(List.of()))
                 .withInterruptions(interruptions());
     }
 
@@ -372,16 +410,16 @@ public final class Comparison {
     }
 
     private List<Consequence> remaining(List<ObjectChange> undone, List<Consequence> asked) {
-        Judged sides = examined.orElseThrow();
-        Design design = sides.aligned().without(undone);
+        Judged both = examined().orElseThrow();
+        Design design = both.aligned().without(undone);
         Facts facts = facts(design);
         List<Consequence> left = new ArrayList<>();
         if (asked.stream().anyMatch(each -> !each.isOfGoals() && !each.isOfResults())) {
             Scope scope = Scope.of(asked, impact.get().pairs());
-            left.addAll(Verdicts.between(sides.old(), Verdicts.of(design, facts, checker, scope), scope));
+            left.addAll(Verdicts.between(both.old(), Verdicts.of(design, facts, checker, scope), scope));
         }
         if (asked.stream().anyMatch(Consequence::isOfGoals)) {
-            left.addAll(sides.goals().verdicts(design, facts));
+            left.addAll(both.goals().verdicts(design, facts));
         }
         Set<String> keys = left.stream().map(Consequence::key).collect(Collectors.toSet());
         return asked.stream().filter(each -> each.isOfResults() ? impact.get().results().remains(each, WhatIf.of(facts.withoutStatus()))
@@ -394,9 +432,7 @@ public final class Comparison {
         Map<ObjectChange, Consequence> kept = new LinkedHashMap<>();
         for (ObjectChange change : new Reasons(because, Map.of()).without(suspects())) {
             if (!unwanted.getAsBoolean()) {
-                Design without = judged.orElseThrow().aligned().without(List.of(change));
-                worse(Verdicts.of(without, facts(without), checker, Scope.everything(List.of())))
-                        .ifPresent(worse -> kept.put(change, worse));
+                worse(verdictsWithout(change)).ifPresent(worse -> kept.put(change, worse));
             }
         }
         List<ObjectChange> acting = new ArrayList<>();
@@ -405,7 +441,7 @@ public final class Comparison {
             if (unwanted.getAsBoolean()) {
                 break;
             }
-            Judged both = judged.orElseThrow();
+            Judged both = judged().orElseThrow();
             if (causesMoves(change, both)) {
                 acting.add(change);
             } else if (SimulatedChanges.includes(change, both.old().facts(), both.now().facts())) {
@@ -413,6 +449,13 @@ public final class Comparison {
             }
         }
         return new Reasons(because, kept, acting, simulated);
+    }
+
+    private Verdicts verdictsWithout(ObjectChange change) {
+        Judged both = judged().orElseThrow();
+        Design without = both.aligned().without(List.of(change));
+        return without.equals(both.aligned().before()) ? both.old()
+                : Verdicts.of(without, facts(without), checker, Scope.everything(List.of()));
     }
 
     /// Whether Pacemaker acts differently without a difference, or that difference alone interrupts a resource.
@@ -434,7 +477,7 @@ public final class Comparison {
 
     /// What objects of both designs would suffer from without a difference. That half of a new or removed thing is amiss says nothing.
     private Optional<Consequence> worse(Verdicts without) {
-        return Verdicts.between(judged.orElseThrow().now(), without, Scope.everything(List.of())).stream()
+        return Verdicts.between(judged().orElseThrow().now(), without, Scope.everything(List.of())).stream()
                 .filter(consequence -> consequence.severity().filter(severity -> severity != Severity.INFO).isPresent())
                 .filter(consequence -> Stream.of(before, after)
                         .allMatch(design -> consequence.subjects().stream().allMatch(design.topology().elements()::contains)))

@@ -96,6 +96,11 @@ public final class DesignSession {
         return meaning().facts();
     }
 
+    /// The present facts, and those of earlier topologies that are still kept.
+    public List<Facts> recentFacts() {
+        return Stream.concat(Stream.of(facts()), recent.all().stream()).distinct().toList();
+    }
+
     /// Grows with each change, also with undo and redo.
     public long revision() {
         return revision;

@@ -37,6 +37,10 @@ final class RecentFacts {
         return facts;
     }
 
+    List<Facts> all() {
+        return entries.stream().flatMap(entry -> entry.facts().stream()).toList();
+    }
+
     void clear() {
         entries.clear();
     }
@@ -56,7 +60,7 @@ final class RecentFacts {
 
     private Facts create(Topology topology, Optional<Observed> status) {
         Facts facts = Facts.of(topology, status);
-        Predictions.keepFor(facts, entries.stream().flatMap(entry -> entry.facts().stream()).toList());
+        Predictions.keepFor(facts, all());
         return facts;
     }
 

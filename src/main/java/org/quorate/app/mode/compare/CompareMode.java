@@ -8,7 +8,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -17,7 +16,6 @@ import javafx.beans.value.ObservableValue;
 import javafx.event.EventHandler;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -36,7 +34,6 @@ import org.quorate.app.panel.status.StatusItems;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.task.Freshness;
-import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.widget.control.Buttons;
@@ -44,6 +41,8 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.diff.Comparison;
+import org.quorate.diff.KnownFacts;
+import org.quorate.diff.VariantSummary;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -56,19 +55,20 @@ public final class CompareMode implements Mode {
     private static final double WIDTH = 0.37;
 
     private final DesignSession session;
-    private final DesignStore store;
-    private final Tasks tasks;
+    private final ComparisonTask task;
     private final Function<Design, Checker> checker;
     private final Actions actions;
     private final WindowFrame frame;
     private final CanvasView canvas;
     private final Dialogs dialogs;
     private final Versions versions;
+    private final VersionChoice choice;
     private final CompareView view;
     private final CheckBox clearing;
     private final BiConsumer<Opened, Opened> report;
     private final BooleanProperty returnable = new SimpleBooleanProperty();
     private final BooleanProperty offered = new SimpleBooleanProperty();
+    private final BooleanProperty hasImpact = new SimpleBooleanProperty();
     private final ObjectProperty<Freshness> freshness = new SimpleObjectProperty<>(Freshness.CURRENT);
     private final PendingMark pending = new PendingMark(freshness);
     private final DifferenceList byConsequence =
@@ -86,11 +86,10 @@ public final class CompareMode implements Mode {
     /// the same with all that an import offers, also what the user leaves
     private Optional<Compared> whole = Optional.empty();
     private Optional<ObjectChange> chosen = Optional.empty();
-    private Optional<RunningTask> work = Optional.empty();
+    /// empty: still to come, or nothing differs
+    private Optional<VariantSummary> variants = Optional.empty();
     private Consumer<Panel> openPanel = _ -> {};
-    private Pair last;
     private boolean on;
-    private boolean listing;
     private boolean isProposal;
 
     private Optional<Offer> offer = Optional.empty();
@@ -98,10 +97,6 @@ public final class CompareMode implements Mode {
 
     /// An imported design, which nothing is taken from before the user says so.
     private record Offer(String name, Decisions decisions, Runnable taken) {
-    }
-
-    /// What is compared.
-    private record Pair(Version before, Version now) {
     }
 
     /// What of the window a comparison needs.
@@ -116,8 +111,7 @@ public final class CompareMode implements Mode {
 
     public CompareMode(DesignSession session, DesignStore store, Tasks tasks, Actions actions, Window window) {
         this.session = session;
-        this.store = store;
-        this.tasks = tasks;
+        task = new ComparisonTask(tasks, new ComparisonTask.Listener(this::showImpact, this::summarised, this::leave, this::failed));
         this.actions = actions;
         checker = window.checker();
         frame = window.frame();
@@ -125,17 +119,21 @@ public final class CompareMode implements Mode {
         dialogs = window.dialogs();
         report = window.report();
         versions = new Versions(store, dialogs);
-        last = new Pair(versions.screen(), versions.screen());
+        choice = new VersionChoice(store, versions, this::isOn, () -> compare(true));
         slide = new ComparisonSlide(window.theme());
         ScriptPane script = new ScriptPane(dialogs, this::choose, window.save());
         clearing = script.clearing();
         clearing.setOnAction(_ -> compare(false));
-        view = new CompareView(window.theme(), script,
-                new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave), pending);
+        view = new CompareView(window.theme(), choice, script, new CompareView.Requests(this::choose, this::looked, this::leave), pending);
+        table.sceneProperty().subscribe(this::followSummary);
+        slide.sceneProperty().subscribe(() -> {
+            followSummary();
+            fillSlide();
+        });
         session.listen((_, _) -> {
             if (isProposal) {
                 leave();
-            } else if (on && (isOnScreen(view.before()) || isOnScreen(view.now()))) {
+            } else if (on && (choice.isOnScreen(choice.before()) || choice.isOnScreen(choice.now()))) {
                 compare(false);
             }
         });
@@ -155,7 +153,7 @@ public final class CompareMode implements Mode {
         takeBack.managedProperty().bind(offered.not());
         Button report = Buttons.of("Create report…", "mdi2f-file-document-outline", this::report);
         report.setId("compare-report");
-        report.disableProperty().bind(freshness.isNotEqualTo(Freshness.CURRENT));
+        report.disableProperty().bind(hasImpact.not());
         HBox foot = new HBox(takeBack, report, new Spacer(), Labels.of("F8: next difference", "muted"));
         foot.getStyleClass().add("compare-foot");
         return foot;
@@ -188,7 +186,7 @@ public final class CompareMode implements Mode {
 
     @Override
     public boolean isBusy() {
-        return work.isPresent();
+        return task.isBusy();
     }
 
     public ObservableValue<Freshness> freshness() {
@@ -252,7 +250,7 @@ public final class CompareMode implements Mode {
     private void preview() {
         offer.ifPresent(wanted -> whole.ifPresent(all -> {
             Design design = wanted.decisions().apply(all.comparison());
-            run(() -> all.earlier().file(), () -> Opened.fresh(design, List.of()), result -> showAndReason(result, false));
+            run(() -> all.earlier().file(), () -> Opened.fresh(design, List.of()), knownFacts(), result -> showDifferences(result, false));
         }));
     }
 
@@ -285,72 +283,26 @@ public final class CompareMode implements Mode {
     /// What differs, in words; empty while nothing is compared.
     @Override
     public List<StatusItems.Line> status() {
-        return compared.filter(_ -> on).map(Compared::comparison).map(Tally::lines).orElse(List.of());
+        return compared.filter(_ -> on).map(Tally::lines).orElse(List.of());
     }
 
     private void compare(Version before, Version now) {
         enter();
-        list(before, now);
+        choice.select(before, now);
         compare(true);
-    }
-
-    private void list(Version before, Version now) {
-        listing = true;
-        List.of(view.before(), view.now()).forEach(choice -> choice.getItems().setAll(versions.all()));
-        select(view.before(), before);
-        select(view.now(), now);
-        last = new Pair(view.before().getValue(), view.now().getValue());
-        listing = false;
-    }
-
-    private static void select(ComboBox<Version> choice, Version wanted) {
-        choice.setValue(choice.getItems().stream().filter(version -> version.origin().equals(wanted.origin())).findFirst().orElse(wanted));
-    }
-
-    private void versionsChosen() {
-        if (listing) {
-            return;
-        }
-        Version before = view.before().getValue();
-        Version now = view.now().getValue();
-        if (versions.isAnother(before) || versions.isAnother(now)) {
-            // JavaFX throws if the items of a list are replaced while it handles a click on one of them.
-            Platform.runLater(() -> askForFile(before, now));
-        } else {
-            last = new Pair(before, now);
-            compare(true);
-        }
-    }
-
-    private void askForFile(Version before, Version now) {
-        Optional<Version> file = on ? versions.ask() : Optional.empty();
-        if (file.isEmpty()) {
-            list(last.before(), last.now());
-            return;
-        }
-        list(versions.isAnother(before) ? file.get() : before, versions.isAnother(now) ? file.get() : now);
-        compare(true);
-    }
-
-    private boolean isOnScreen(ComboBox<Version> choice) {
-        return choice.getValue() == versions.screen();
-    }
-
-    private Version.Source source(ComboBox<Version> choice) {
-        Opened present = store.present();
-        return isOnScreen(choice) ? () -> present : choice.getValue().source();
     }
 
     /// @param fresh whether other designs are compared than before
     private void compare(boolean fresh) {
+        KnownFacts known = knownFacts();
         if (fresh) {
             clearing.setSelected(false);
             clear();
             tell();
         }
-        run(source(view.before()), source(view.now()), result -> {
+        run(choice.source(choice.before()), choice.source(choice.now()), known, result -> {
             whole = Optional.of(result);
-            showAndReason(result, fresh);
+            showDifferences(result, fresh);
             offer.filter(wanted -> wanted.decisions().keepsAny()).ifPresent(_ -> preview());
         });
     }
@@ -359,6 +311,8 @@ public final class CompareMode implements Mode {
     private void clear() {
         compared = Optional.empty();
         whole = Optional.empty();
+        variants = Optional.empty();
+        hasImpact.set(false);
         freshness.set(Freshness.CURRENT);
         returnable.set(false);
         view.clear();
@@ -367,46 +321,66 @@ public final class CompareMode implements Mode {
         lists.forEach(DifferenceList::clear);
     }
 
-    private void run(Version.Source before, Version.Source now, Consumer<Compared> then) {
-        work.ifPresent(RunningTask::cancel);
-        view.begin();
-        freshness.set(compared.isPresent() ? Freshness.PENDING : Freshness.CURRENT);
-        boolean clearsSettings = clearing.isSelected();
-        work = Optional.of(tasks.run("Comparing", _ -> {
-            Opened later = now.read();
-            return Compared.of(before.read(), later, checker.apply(later.design()), clearsSettings);
-        }, then, this::failed).onUserCancel(this::leave));
+    /// Returns the facts of the window, and those of the comparison that it shows.
+    private KnownFacts knownFacts() {
+        return new KnownFacts(session.recentFacts()).and(compared.map(result -> result.comparison().facts()).orElse(KnownFacts.NONE));
     }
 
-    /// Looks for what each consequence comes from, while the rest can be read already.
-    private void showAndReason(Compared result, boolean fresh) {
-        show(result, fresh);
-        work = Optional
-                .of(tasks.run("Finding causes", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
-                    work = Optional.empty();
-                    show(full, false);
-                }, this::failed).onUserCancel(() -> work = Optional.empty()));
+    private void run(Version.Source before, Version.Source now, KnownFacts known, Consumer<Compared> then) {
+        view.begin();
+        hasImpact.set(false);
+        freshness.set(compared.isPresent() ? Freshness.PENDING : Freshness.CURRENT);
+        boolean clearsSettings = clearing.isSelected();
+        task.start(_ -> {
+            Opened later = now.read();
+            return Compared.of(before.read(), later, checker.apply(later.design()), clearsSettings, known);
+        }, then);
     }
 
     private void failed(Exception failure) {
-        work = Optional.empty();
         leave();
         dialogs.tell("The designs cannot be compared.", FileProblems.of(failure));
     }
 
-    private void show(Compared result, boolean fresh) {
+    private void showDifferences(Compared result, boolean fresh) {
         compared = Optional.of(result);
+        variants = Optional.empty();
         freshness.set(Freshness.CURRENT);
-        Sides sides = new Sides(versions.heading(last.before()), versions.heading(last.now()));
-        view.show(result, sides, fresh);
-        table.show(result.comparison().summary(), sides);
-        slide.show(result, sides);
+        view.show(result, choice.sides(), fresh);
+        fillSummary();
         lists.forEach(list -> list.show(list == byConsequence ? result : whole.orElse(result)));
         if (fresh) {
             panels().stream().filter(CompareMode::isShown).forEach(Panel::takeFocus);
         }
         mark(chosen.flatMap(result::again));
         tell();
+    }
+
+    private void showImpact(Compared result) {
+        compared = Optional.of(result);
+        hasImpact.set(true);
+        view.showScript(result);
+        byConsequence.show(result);
+        mark(chosen);
+        tell();
+    }
+
+    private void followSummary() {
+        task.setWantsSummary(table.getScene() != null || slide.getScene() != null);
+    }
+
+    private void summarised(VariantSummary found) {
+        variants = Optional.of(found);
+        fillSummary();
+    }
+
+    private void fillSummary() {
+        compared.ifPresent(result -> table.show(result.comparison().all(), variants, choice.sides()));
+        fillSlide();
+    }
+
+    private void fillSlide() {
+        compared.filter(_ -> slide.getScene() != null).ifPresent(result -> slide.show(result, variants, choice.sides()));
     }
 
     private List<Panel> panels() {
@@ -436,7 +410,7 @@ public final class CompareMode implements Mode {
         chosen = change;
         view.mark(change);
         lists.forEach(list -> list.mark(change));
-        returnable.set(change.isPresent() && isOnScreen(view.now()));
+        returnable.set(change.isPresent() && choice.isOnScreen(choice.now()));
         offered.set(offer.isPresent() || isProposal);
     }
 
@@ -478,8 +452,7 @@ public final class CompareMode implements Mode {
     public void leave() {
         if (on) {
             on = false;
-            work.ifPresent(RunningTask::cancel);
-            work = Optional.empty();
+            task.cancel();
             chosen = Optional.empty();
             clear();
             offer = Optional.empty();

@@ -42,8 +42,8 @@ final class CompareView extends BorderPane {
     private static final double SHARE_WHERE_LOW = 0.62;
     private static final double LOW = 700;
 
-    private final ComboBox<Version> before = versions("compare-before");
-    private final ComboBox<Version> now = versions("compare-now");
+    private final ComboBox<Version> before;
+    private final ComboBox<Version> now;
     private final ComparedDrawings drawings;
     private final ZoomButtons zoom;
     private final Label same = Labels.wrapped("");
@@ -55,20 +55,19 @@ final class CompareView extends BorderPane {
 
     /// What the view asks for.
     ///
-    /// @param versions another one was chosen
     /// @param choose   something was clicked in a drawing
     /// @param looked   another part of the drawings is looked at
     /// @param leave    the comparison is to end
-    record Requests(Runnable versions, Consumer<Collection<ElementId>> choose, Runnable looked, Runnable leave) {
+    record Requests(Consumer<Collection<ElementId>> choose, Runnable looked, Runnable leave) {
     }
 
-    CompareView(ObservableValue<Theme> theme, ScriptPane script, Requests requests, PendingMark pending) {
+    CompareView(ObservableValue<Theme> theme, VersionChoice versions, ScriptPane script, Requests requests, PendingMark pending) {
         this.script = script;
         this.requests = requests;
         drawings = new ComparedDrawings("compare-canvas", theme, this::looked, requests.choose());
         zoom = new ZoomButtons(drawings);
-        before.setOnAction(_ -> requests.versions().run());
-        now.setOnAction(_ -> requests.versions().run());
+        before = versions.before();
+        now = versions.now();
         VBox.setVgrow(drawings, Priority.ALWAYS);
         same.setId("compare-same");
         same.setVisible(false);
@@ -127,14 +126,6 @@ final class CompareView extends BorderPane {
         });
     }
 
-    private static ComboBox<Version> versions(String id) {
-        ComboBox<Version> choice = new ComboBox<>();
-        choice.setId(id);
-        choice.setMaxWidth(240);
-        choice.setMinWidth(60);
-        return choice;
-    }
-
     private HBox head(Runnable leave) {
         SegmentedButton looks = new SegmentedButton();
         looks.getStyleClass().add("segments");
@@ -177,14 +168,6 @@ final class CompareView extends BorderPane {
         return legend;
     }
 
-    ComboBox<Version> before() {
-        return before;
-    }
-
-    ComboBox<Version> now() {
-        return now;
-    }
-
     Lens lens() {
         return drawings;
     }
@@ -221,6 +204,10 @@ final class CompareView extends BorderPane {
         if (fresh) {
             drawings.fit();
         }
+    }
+
+    void showScript(Compared compared) {
+        script.show(compared);
     }
 
     private void looked() {

@@ -1,8 +1,10 @@
 package org.quorate.app.mode.compare;
 
+import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.BorderPane;
 import org.quorate.app.widget.theme.Theme;
+import org.quorate.diff.VariantSummary;
 
 /// A comparison for the full screen: both drawings beside the summary, without the differences in detail and the script.
 final class ComparisonSlide extends BorderPane {
@@ -28,10 +30,10 @@ final class ComparisonSlide extends BorderPane {
         });
     }
 
-    void show(Compared compared, Sides sides) {
+    void show(Compared compared, Optional<VariantSummary> summary, Sides sides) {
         drawings.show(compared.pictures(), sides);
         drawings.fit();
-        table.show(compared.comparison().summary(), sides);
+        table.show(compared.comparison().all(), summary, sides);
     }
 
     void clear() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.diff.Consequence;
@@ -40,14 +41,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     List<Line> byConsequence() {
         List<Line> lines = new ArrayList<>();
         Reasons reasons = compared.reasons().orElse(new Reasons(Map.of(), Map.of()));
-        compared.comparison().hazards()
-                .forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Risk during the change: " + hazard.what(),
-                        Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
-        consequences(lines, reasons, severity -> severity.filter(known -> known != Severity.INFO).isPresent());
-        kept(lines, reasons);
-        consequences(lines, reasons, severity -> severity.filter(known -> known == Severity.INFO).isPresent());
-        consequences(lines, reasons, Optional::isEmpty);
-        moves(lines, reasons);
+        compared.impact().ifPresent(impact -> impact(lines, impact, reasons));
         rest(lines, reasons);
         List<ObjectChange> paperwork = compared.comparison().paperwork();
         if (!paperwork.isEmpty()) {
@@ -55,8 +49,18 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             group(lines, "part " + part, part(part), icon(part), "unknown-icon", false, changed(paperwork));
         }
         comments(lines);
-        survival(lines);
+        compared.impact().ifPresent(impact -> survival(lines, impact.survival()));
         return lines;
+    }
+
+    private void impact(List<Line> lines, Impact impact, Reasons reasons) {
+        impact.hazards().forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Risk during the change: " + hazard.what(),
+                Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
+        consequences(lines, impact, reasons, severity -> severity.filter(known -> known != Severity.INFO).isPresent());
+        kept(lines, reasons);
+        consequences(lines, impact, reasons, severity -> severity.filter(known -> known == Severity.INFO).isPresent());
+        consequences(lines, impact, reasons, Optional::isEmpty);
+        moves(lines, impact, reasons);
     }
 
     /// They mean nothing to the cluster, but who chooses one of two versions loses those of the other.
@@ -78,8 +82,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         return comments.stream().filter(comment -> !both.contains(comment)).map(comment -> new Line.Said("", when, comment, ""));
     }
 
-    private void survival(List<Line> lines) {
-        List<Survival> tried = compared.comparison().survival();
+    private void survival(List<Line> lines, List<Survival> tried) {
         if (!tried.isEmpty()) {
             boolean worse = tried.stream().anyMatch(row -> row.trend() > 0);
             group(lines, "survival", "Single failures by impact (before → now)", "mdi2f-flash-outline",
@@ -147,8 +150,8 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         };
     }
 
-    private void consequences(List<Line> lines, Reasons reasons, java.util.function.Predicate<Optional<Severity>> wanted) {
-        for (Consequence consequence : compared.comparison().consequences()) {
+    private void consequences(List<Line> lines, Impact impact, Reasons reasons, Predicate<Optional<Severity>> wanted) {
+        for (Consequence consequence : impact.consequences()) {
             if (wanted.test(consequence.severity())) {
                 List<Line> inside = new ArrayList<>();
                 if (!consequence.before().isEmpty() && !consequence.now().isEmpty()) {
@@ -184,10 +187,10 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         }
     }
 
-    private void moves(List<Line> lines, Reasons reasons) {
-        List<ResourceMove> moves = compared.comparison().moves();
+    private void moves(List<Line> lines, Impact impact, Reasons reasons) {
+        List<ResourceMove> moves = impact.moves();
         if (!moves.isEmpty()) {
-            long interrupted = compared.comparison().interrupted();
+            long interrupted = impact.interrupted();
             List<Line> inside = new ArrayList<>();
             moves.forEach(move -> inside.add(new Line.Said("", move.kind().word().toLowerCase(java.util.Locale.ROOT),
                     move.resource() + " (" + move.places() + ")" + move.why().map(cause -> ", after " + cause).orElse(""), "")));

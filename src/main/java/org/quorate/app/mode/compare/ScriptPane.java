@@ -45,6 +45,7 @@ final class ScriptPane extends VBox {
     private final Consumer<Collection<ElementId>> choose;
     /// made for the first comparison, since it takes long
     private @Nullable ScriptView script;
+    private final Label waiting = state("compare-script-pending", "mdi2h-help-circle-outline", "told");
     private final Label hands = state("compare-hands", "mdi2h-hand-back-right-outline", "told");
     private final Label kept = state("compare-kept", "mdi2p-pause-circle-outline", "told");
     private final Label wrong = state("compare-errors", "mdi2a-alert-octagon", "wrong");
@@ -53,9 +54,9 @@ final class ScriptPane extends VBox {
     private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
     private final Button write = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
     private final CheckBox clearing = new CheckBox("Clear settings of operators");
-    private final VBox body = new VBox(stops, unsafe, wrong, kept, hands);
+    private final VBox body = new VBox(waiting, stops, unsafe, wrong, kept, hands);
     private final BooleanProperty open = new SimpleBooleanProperty();
-    private Optional<Compared> shown = Optional.empty();
+    private Optional<Impact> shown = Optional.empty();
 
     /// @param choose gets what a clicked line speaks of
     /// @param save   asks for a file and writes the script to it
@@ -124,24 +125,31 @@ final class ScriptPane extends VBox {
     }
 
     void show(Compared compared) {
-        boolean fresh = !compared.shown().text().equals(script().getText());
-        shown = Optional.of(compared);
-        script().show(compared.shown(), Highlight.SHELL, FirstCommand.in(compared.shown().text()));
-        if (fresh) {
-            scrollToChanges(compared);
-        }
-        List<String> steps = compared.script().leftOut().stream().map(LeftOut::message).toList();
-        tell(hands, "Manual steps. ", steps, steps);
-        tell(stops, "", compared.comparison().interruptions(), compared.comparison().interruptions());
-        tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
-        List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
-        tell(unsafe, "Risks during the change: ", hazards, hazards);
+        compared.impact().ifPresentOrElse(this::showScript, this::removeScript);
+        List<String> pending = compared.impact().isPresent() ? List.of() : List.of("The script follows when the impact is known");
+        tell(waiting, "", pending, pending);
         List<OperatorSetting> settings = compared.comparison().keptSettings();
         tell(kept, "Settings of operators that are kept: ", settings.stream().map(OperatorSetting::description).toList(),
                 settings.stream().map(OperatorSetting::line).toList());
         clearing.setVisible(!settings.isEmpty() || clearing.isSelected());
-        copy.setDisable(compared.script().text().isEmpty());
-        write.setDisable(compared.script().text().isEmpty());
+    }
+
+    private void showScript(Impact impact) {
+        Impact.Script change = impact.script();
+        boolean fresh = !change.shown().text().equals(script().getText());
+        shown = Optional.of(impact);
+        script().show(change.shown(), Highlight.SHELL, FirstCommand.in(change.shown().text()));
+        if (fresh) {
+            scrollToChanges(impact);
+        }
+        List<String> steps = change.written().leftOut().stream().map(LeftOut::message).toList();
+        tell(hands, "Manual steps. ", steps, steps);
+        tell(stops, "", change.interruptions(), change.interruptions());
+        tell(wrong, "Errors in the new design: ", change.errors(), change.errors());
+        List<String> hazards = impact.hazards().stream().map(Hazard::told).toList();
+        tell(unsafe, "Risks during the change: ", hazards, hazards);
+        copy.setDisable(change.written().text().isEmpty());
+        write.setDisable(change.written().text().isEmpty());
     }
 
     /// Keeps an outdated script from being copied or saved.
@@ -151,17 +159,21 @@ final class ScriptPane extends VBox {
     }
 
     void clear() {
+        removeScript();
+        clearing.setVisible(false);
+    }
+
+    private void removeScript() {
         withhold();
         shown = Optional.empty();
-        clearing.setVisible(false);
-        List.of(hands, stops, wrong, unsafe, kept).forEach(label -> tell(label, "", List.of(), List.of()));
+        List.of(waiting, hands, stops, wrong, unsafe, kept).forEach(label -> tell(label, "", List.of(), List.of()));
         if (script != null) {
             script.removeText();
         }
     }
 
-    private void scrollToChanges(Compared compared) {
-        script().scroll(FirstCommand.in(compared.shown().text()) - 2);
+    private void scrollToChanges(Impact impact) {
+        script().scroll(FirstCommand.in(impact.script().shown().text()) - 2);
     }
 
     /// @param all what the tooltip says
@@ -189,19 +201,20 @@ final class ScriptPane extends VBox {
     }
 
     void mark(Optional<ObjectChange> change) {
-        script().mark(change.map(ChangeLines::key).map(Set::of).orElse(Set.of()));
+        if (script != null) {
+            script.mark(change.map(ChangeLines::key).map(Set::of).orElse(Set.of()));
+        }
     }
 
     private void copy() {
-        whenSafe(compared -> Copied.text(compared.script().text()));
+        whenSafe(change -> Copied.text(change.written().text()));
     }
 
     private void save() {
-        whenSafe(compared -> save
-                .accept(new PreviewPanel.Save("change.sh", compared.script().text(), true, compared.comparison().errors())));
+        whenSafe(change -> save.accept(new PreviewPanel.Save("change.sh", change.written().text(), true, change.errors())));
     }
 
-    private void whenSafe(Consumer<Compared> use) {
-        shown.filter(compared -> Unsafe.isAllowed(compared.comparison().hazards(), dialogs)).ifPresent(use);
+    private void whenSafe(Consumer<Impact.Script> use) {
+        shown.filter(impact -> Unsafe.isAllowed(impact.hazards(), dialogs)).map(Impact::script).ifPresent(use);
     }
 }

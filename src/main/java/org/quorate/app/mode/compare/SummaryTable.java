@@ -15,12 +15,15 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.finding.Verdicts;
 import org.quorate.diff.SummaryRow;
 import org.quorate.diff.VariantSummary;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.text.Names;
 
 /// Shows in two columns what each design survives, and the equipment in which they differ.
 final class SummaryTable extends ScrollPane {
 
     /// Shares of the width: topic, before, now.
     private static final double[] COLUMNS = {28, 36, 36};
+    private static final int NAMED = 8;
 
     private final VBox rows = new VBox();
 
@@ -38,11 +41,16 @@ final class SummaryTable extends ScrollPane {
         rows.getChildren().setAll(remark("Comparing…"));
     }
 
-    /// @param summary empty: the designs do not differ
-    void show(Optional<VariantSummary> summary, Sides sides) {
+    /// @param summary empty: still to come, unless the designs do not differ
+    void show(List<ObjectChange> changes, Optional<VariantSummary> summary, Sides sides) {
         rows.getChildren().clear();
-        if (summary.isEmpty()) {
+        if (changes.isEmpty()) {
             rows.getChildren().add(remark("No differences. To compare two variants, choose another file under Before or Now."));
+            return;
+        }
+        if (summary.isEmpty()) {
+            String objects = Names.listed(changes.stream().map(ObjectChange::title).toList(), NAMED);
+            rows.getChildren().addAll(remark("The designs differ in %s.".formatted(objects)), remark("Analysing the impact…"));
             return;
         }
         rows.getChildren().add(line(new Region(), cell("Before", sides.before()), cell("Now", sides.now())));

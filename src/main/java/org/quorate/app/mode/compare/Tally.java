@@ -16,8 +16,14 @@ final class Tally {
     private Tally() {
     }
 
-    static List<Line> lines(Comparison comparison) {
-        return List.of(differences(comparison), consequences(comparison), moves(comparison));
+    static List<Line> lines(Compared compared) {
+        Comparison comparison = compared.comparison();
+        if (compared.impact().isEmpty()) {
+            String pending = comparison.all().isEmpty() ? "" : "Analysing the impact…";
+            return List.of(differences(comparison), line(pending, "mdi2h-help-circle-outline", "unknown-icon"), line("", "", "unknown-icon"));
+        }
+        Impact impact = compared.impact().get();
+        return List.of(differences(comparison), consequences(impact, comparison.isSame()), moves(impact));
     }
 
     private static Line differences(Comparison comparison) {
@@ -35,20 +41,20 @@ final class Tally {
                 "unknown-icon");
     }
 
-    private static Line consequences(Comparison comparison) {
-        long worse = comparison.consequences().stream().filter(consequence -> !consequence.isGain()).count();
+    private static Line consequences(Impact impact, boolean isSame) {
+        long worse = impact.consequences().stream().filter(consequence -> !consequence.isGain()).count();
         Optional<Severity> worst =
-                comparison.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
-        if (worse == 0 && !comparison.cutShort().isEmpty()) {
+                impact.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
+        if (worse == 0 && impact.isCutShort()) {
             return line("No regressions found; the search was cut short", "mdi2h-help-circle-outline", "unknown-icon");
         }
-        return worse == 0 ? line(comparison.isSame() ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
+        return worse == 0 ? line(isSame ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
                 : line(Count.of(worse, "regression"), worst.map(Severities::code).orElseThrow(),
                         worst.map(Severities::style).orElseThrow());
     }
 
-    private static Line moves(Comparison comparison) {
-        long interrupted = comparison.interrupted();
+    private static Line moves(Impact impact) {
+        long interrupted = impact.interrupted();
         return line(interrupted == 0 ? "" : Count.of(interrupted, "resource is", "resources are") + " interrupted", "mdi2r-restart",
                 "warning-icon");
     }

@@ -1,12 +1,15 @@
 package org.quorate.app.mode.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import javafx.application.Platform;
 import javafx.collections.ObservableList;
@@ -37,6 +40,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.work.CountedWork;
 
 /// Two designs over each other in the window.
 @ExtendWith(WindowExtension.class)
@@ -144,6 +148,75 @@ class CompareModeTest {
         window.settle();
         assertThat(window.lookup("#compare").tryQuery()).isEmpty();
         assertThat(window.lookup("#canvas").tryQuery()).isPresent();
+    }
+
+    @Test
+    void theDifferencesComeBeforeTheirImpact(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.fire("#compare-script-fold");
+        ObservableList<RunningTask> running = window.tasks().running();
+        CompletableFuture<AutoCloseable> pause = new CompletableFuture<>();
+        // A task is listed before it is queued, so this holds back the impact.
+        Subscription watching = running.subscribe(() -> {
+            if (!pause.isDone() && running.stream().anyMatch(task -> task.title().equals("Analysing the impact"))) {
+                pause.complete(window.pauseBackground());
+            }
+        });
+        Design withMail = Designs.cluster().nodes(3).links(1).fenceEach().resource("web").resource("db").resource("mail").design();
+        Frames.after(() -> window.session().commit(Edit.of("Change", _ -> withMail)));
+        Frames.until(pause::isDone);
+
+        try (AutoCloseable _ = pause.join()) {
+            Frames.after(watching::unsubscribe);
+            assertThat(window.labels("#by-consequence .label")).contains("1 difference (analysing impact…)", "resource mail");
+            assertThat(window.lookup("#status-mode-1-text").queryLabeled().getText()).isEqualTo("1 difference: 1 added");
+            assertThat(window.lookup("#status-mode-2-text").queryLabeled().getText()).isEqualTo("Analysing the impact…");
+            assertThat(script(window)).isEmpty();
+            assertThat(window.lookup("#compare-script-pending").query().isVisible()).isTrue();
+            assertThat(window.lookup("#compare-save").query().isDisabled()).isTrue();
+            assertThat(window.lookup("#compare-report").query().isDisabled()).isTrue();
+            window.fire("#tab-compare-summary");
+            assertThat(window.labels("#compare-summary .label"))
+                    .containsExactly("The designs differ in resource mail.", "Analysing the impact…");
+        }
+
+        window.settle();
+        assertThat(window.labels("#compare-summary .label")).contains("Single failures");
+        assertThat(script(window)).contains("mail");
+        assertThat(window.lookup("#compare-script-pending").query().isVisible()).isFalse();
+        assertThat(window.lookup("#compare-report").query().isDisabled()).isFalse();
+    }
+
+    @Test
+    void onlyAShownSummaryIsComputed(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        ObservableList<RunningTask> running = window.tasks().running();
+        Set<String> titles = ConcurrentHashMap.newKeySet();
+        Subscription watching = running.subscribe(() -> running.forEach(task -> titles.add(task.title())));
+
+        window.commit(Edit.of("Change", _ -> Designs.cluster().nodes(3).links(1).fenceEach().resource("db").design()));
+        window.settle();
+        assertThat(titles).contains("Finding causes").doesNotContain("Summarising");
+
+        window.fire("#tab-compare-summary");
+        window.settle();
+        Frames.after(watching::unsubscribe);
+        assertThat(window.labels("#compare-summary .label")).contains("Single failures");
+    }
+
+    @Test
+    void theNextComparisonUsesTheResultsThatTheWindowKeeps(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.run(Command.COMPARE);
+        window.settle();
+
+        CountedWork work = CountedWork.of(() -> assertThatCode(() -> {
+            window.run(Command.COMPARE);
+            window.settle();
+        }).doesNotThrowAnyException());
+
+        assertThat(script(window)).contains("new resource remove db");
+        assertThat(work.predictions()).isZero();
     }
 
     @Test
