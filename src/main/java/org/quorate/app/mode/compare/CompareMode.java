@@ -111,7 +111,7 @@ public final class CompareMode implements Mode {
 
     public CompareMode(DesignSession session, DesignStore store, Tasks tasks, Actions actions, Window window) {
         this.session = session;
-        task = new ComparisonTask(tasks, new ComparisonTask.Listener(this::showImpact, this::summarised, this::leave, this::failed));
+        task = new ComparisonTask(tasks, new ComparisonTask.Listener(this::showImpact, this::leave, this::failed));
         this.actions = actions;
         checker = window.checker();
         frame = window.frame();
@@ -125,17 +125,31 @@ public final class CompareMode implements Mode {
         clearing = script.clearing();
         clearing.setOnAction(_ -> compare(false));
         view = new CompareView(window.theme(), choice, script, new CompareView.Requests(this::choose, this::looked, this::leave), pending);
-        table.sceneProperty().subscribe(this::followSummary);
-        slide.sceneProperty().subscribe(() -> {
-            followSummary();
-            fillSlide();
-        });
+        computeWhenShown(script);
         session.listen((_, _) -> {
             if (isProposal) {
                 leave();
             } else if (on && (choice.isOnScreen(choice.before()) || choice.isOnScreen(choice.now()))) {
                 compare(false);
             }
+        });
+    }
+
+    private void computeWhenShown(ScriptPane script) {
+        ComparisonTask.Part<?> scriptPart = task.addPart("Creating the script", ComparedScript::of, found -> {
+            script.show(found);
+            script.mark(chosen);
+        });
+        script.openProperty().subscribe(scriptPart::setShown);
+        ComparisonTask.Part<?> summaryPart = task.addPart("Summarising", Comparison::summary, found -> {
+            variants = found;
+            fillSummary();
+        });
+        Runnable follow = () -> summaryPart.setShown(table.getScene() != null || slide.getScene() != null);
+        table.sceneProperty().subscribe((_, _) -> follow.run());
+        slide.sceneProperty().subscribe((_, _) -> {
+            follow.run();
+            fillSlide();
         });
     }
 
@@ -359,19 +373,9 @@ public final class CompareMode implements Mode {
     private void showImpact(Compared result) {
         compared = Optional.of(result);
         hasImpact.set(true);
-        view.showScript(result);
         byConsequence.show(result);
         mark(chosen);
         tell();
-    }
-
-    private void followSummary() {
-        task.setWantsSummary(table.getScene() != null || slide.getScene() != null);
-    }
-
-    private void summarised(VariantSummary found) {
-        variants = Optional.of(found);
-        fillSummary();
     }
 
     private void fillSummary() {

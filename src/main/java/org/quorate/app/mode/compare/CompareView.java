@@ -191,7 +191,7 @@ final class CompareView extends BorderPane {
     /// @param fresh whether other designs are compared than before
     void show(Compared compared, Sides sides, boolean fresh) {
         drawings.show(compared.pictures(), sides);
-        script.show(compared);
+        script.await(compared.comparison().keptSettings());
         boolean isSame = compared.comparison().isSame();
         same.setVisible(isSame);
         same.setManaged(isSame);
@@ -204,10 +204,6 @@ final class CompareView extends BorderPane {
         if (fresh) {
             drawings.fit();
         }
-    }
-
-    void showScript(Compared compared) {
-        script.show(compared);
     }
 
     private void looked() {

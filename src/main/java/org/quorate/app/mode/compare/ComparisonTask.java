@@ -4,31 +4,67 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.task.Work;
-import org.quorate.diff.VariantSummary;
+import org.quorate.diff.Comparison;
 
-/// Computes a comparison in the background, in stages: the differences, their impact, and the causes of that. The summary is computed
-/// only on request. Belongs to the JavaFX thread.
+/// Computes a comparison in the background, in stages: the differences, their impact, and the causes of that. Further parts are
+/// computed only while they are shown. Belongs to the JavaFX thread.
 final class ComparisonTask {
 
     private final Tasks tasks;
     private final Listener listener;
     private final List<RunningTask> running = new ArrayList<>();
+    private final List<Part<?>> parts = new ArrayList<>();
     /// Empty until the impact of the latest comparison is known.
     private Optional<Compared> analysed = Optional.empty();
-    private boolean wantsSummary;
-    private boolean hasStartedSummary;
 
     /// @param progress  gets the comparison again when it has its impact, and when it has its causes
     /// @param cancelled runs when the user cancels anything but the search for causes
-    record Listener(Consumer<Compared> progress, Consumer<VariantSummary> summary, Runnable cancelled, Consumer<Exception> failed) {
+    record Listener(Consumer<Compared> progress, Runnable cancelled, Consumer<Exception> failed) {
+    }
+
+    /// A result that is computed once for each comparison, after the impact, and only if it is on the screen.
+    final class Part<T> {
+
+        private final String title;
+        private final Function<Comparison, T> computation;
+        private final Consumer<T> onDone;
+        private boolean isShown;
+        private boolean hasStarted;
+
+        private Part(String title, Function<Comparison, T> computation, Consumer<T> onDone) {
+            this.title = title;
+            this.computation = computation;
+            this.onDone = onDone;
+        }
+
+        void setShown(boolean shown) {
+            isShown = shown;
+            startIfDue();
+        }
+
+        private void startIfDue() {
+            if (isShown && !hasStarted && analysed.isPresent()) {
+                hasStarted = true;
+                Comparison comparison = analysed.get().comparison();
+                run(title, _ -> computation.apply(comparison), onDone, listener.cancelled());
+            }
+        }
     }
 
     ComparisonTask(Tasks tasks, Listener listener) {
         this.tasks = tasks;
         this.listener = listener;
+    }
+
+    /// @param title differs from those of the other parts
+    <T> Part<T> addPart(String title, Function<Comparison, T> computation, Consumer<T> onDone) {
+        Part<T> part = new Part<>(title, computation, onDone);
+        parts.add(part);
+        return part;
     }
 
     boolean isBusy() {
@@ -50,28 +86,14 @@ final class ComparisonTask {
         running.forEach(RunningTask::cancel);
         running.clear();
         analysed = Optional.empty();
-        hasStartedSummary = false;
-    }
-
-    /// Sets whether the summary is on the screen.
-    void setWantsSummary(boolean wants) {
-        wantsSummary = wants;
-        summariseIfWanted();
+        parts.forEach(part -> part.hasStarted = false);
     }
 
     private void explain(Compared result) {
         analysed = Optional.of(result);
-        summariseIfWanted();
+        parts.forEach(Part::startIfDue);
         run("Finding causes", progress -> result.with(result.comparison().reasons(progress::isCancelled)), listener.progress(), () -> {});
         listener.progress().accept(result);
-    }
-
-    private void summariseIfWanted() {
-        if (wantsSummary && !hasStartedSummary && analysed.isPresent()) {
-            hasStartedSummary = true;
-            Compared result = analysed.get();
-            run("Summarising", _ -> result.comparison().summary(), summary -> summary.ifPresent(listener.summary()), listener.cancelled());
-        }
     }
 
     private <T> void run(String title, Work<T> work, Consumer<T> onDone, Runnable onCancel) {

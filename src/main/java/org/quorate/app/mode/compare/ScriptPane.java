@@ -56,7 +56,7 @@ final class ScriptPane extends VBox {
     private final CheckBox clearing = new CheckBox("Clear settings of operators");
     private final VBox body = new VBox(waiting, stops, unsafe, wrong, kept, hands);
     private final BooleanProperty open = new SimpleBooleanProperty();
-    private Optional<Impact> shown = Optional.empty();
+    private Optional<ComparedScript> shown = Optional.empty();
 
     /// @param choose gets what a clicked line speaks of
     /// @param save   asks for a file and writes the script to it
@@ -124,29 +124,26 @@ final class ScriptPane extends VBox {
         return label;
     }
 
-    void show(Compared compared) {
-        compared.impact().ifPresentOrElse(this::showScript, this::removeScript);
-        List<String> pending = compared.impact().isPresent() ? List.of() : List.of("The script follows when the impact is known");
+    /// Removes the script until that of another comparison is there.
+    void await(List<OperatorSetting> settings) {
+        removeScript();
+        List<String> pending = List.of("The script follows when the impact is known");
         tell(waiting, "", pending, pending);
-        List<OperatorSetting> settings = compared.comparison().keptSettings();
         tell(kept, "Settings of operators that are kept: ", settings.stream().map(OperatorSetting::description).toList(),
                 settings.stream().map(OperatorSetting::line).toList());
         clearing.setVisible(!settings.isEmpty() || clearing.isSelected());
     }
 
-    private void showScript(Impact impact) {
-        Impact.Script change = impact.script();
-        boolean fresh = !change.shown().text().equals(script().getText());
-        shown = Optional.of(impact);
+    void show(ComparedScript change) {
+        tell(waiting, "", List.of(), List.of());
+        shown = Optional.of(change);
         script().show(change.shown(), Highlight.SHELL, FirstCommand.in(change.shown().text()));
-        if (fresh) {
-            scrollToChanges(impact);
-        }
+        scrollToChanges(change);
         List<String> steps = change.written().leftOut().stream().map(LeftOut::message).toList();
         tell(hands, "Manual steps. ", steps, steps);
         tell(stops, "", change.interruptions(), change.interruptions());
         tell(wrong, "Errors in the new design: ", change.errors(), change.errors());
-        List<String> hazards = impact.hazards().stream().map(Hazard::told).toList();
+        List<String> hazards = change.hazards().stream().map(Hazard::told).toList();
         tell(unsafe, "Risks during the change: ", hazards, hazards);
         copy.setDisable(change.written().text().isEmpty());
         write.setDisable(change.written().text().isEmpty());
@@ -172,8 +169,8 @@ final class ScriptPane extends VBox {
         }
     }
 
-    private void scrollToChanges(Impact impact) {
-        script().scroll(FirstCommand.in(impact.script().shown().text()) - 2);
+    private void scrollToChanges(ComparedScript change) {
+        script().scroll(FirstCommand.in(change.shown().text()) - 2);
     }
 
     /// @param all what the tooltip says
@@ -214,7 +211,7 @@ final class ScriptPane extends VBox {
         whenSafe(change -> save.accept(new PreviewPanel.Save("change.sh", change.written().text(), true, change.errors())));
     }
 
-    private void whenSafe(Consumer<Impact.Script> use) {
-        shown.filter(impact -> Unsafe.isAllowed(impact.hazards(), dialogs)).map(Impact::script).ifPresent(use);
+    private void whenSafe(Consumer<ComparedScript> use) {
+        shown.filter(change -> Unsafe.isAllowed(change.hazards(), dialogs)).ifPresent(use);
     }
 }

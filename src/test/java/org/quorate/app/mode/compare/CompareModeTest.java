@@ -117,6 +117,7 @@ class CompareModeTest {
     @Test
     void aComparisonShowsNothingOfTheClosedDesign(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        assertThat(script(window)).isNotEmpty();
         Frames.after(() -> window.session().markSaved());
         window.open(Designs.cluster().nodes(2).design());
         window.settle();
@@ -130,7 +131,7 @@ class CompareModeTest {
             window.fire("#tab-compare-summary");
             assertThat(window.labels(".compare-summary .label")).containsExactly("Comparing…");
             assertThat(window.lookup("#compare-canvas Canvas").query().isVisible()).isFalse();
-            assertThat(script(window)).isEmpty();
+            assertThat(shownScript(window)).isEmpty();
             assertThat(window.lookup("#compare-save").query().isDisabled()).isTrue();
         }
     }
@@ -153,7 +154,7 @@ class CompareModeTest {
     @Test
     void theDifferencesComeBeforeTheirImpact(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
-        window.fire("#compare-script-fold");
+        assertThat(script(window)).contains("db");
         ObservableList<RunningTask> running = window.tasks().running();
         CompletableFuture<AutoCloseable> pause = new CompletableFuture<>();
         // A task is listed before it is queued, so this holds back the impact.
@@ -171,7 +172,7 @@ class CompareModeTest {
             assertThat(window.labels("#by-consequence .label")).contains("1 difference (analysing impact…)", "resource mail");
             assertThat(window.lookup("#status-mode-1-text").queryLabeled().getText()).isEqualTo("1 difference: 1 added");
             assertThat(window.lookup("#status-mode-2-text").queryLabeled().getText()).isEqualTo("Analysing the impact…");
-            assertThat(script(window)).isEmpty();
+            assertThat(shownScript(window)).isEmpty();
             assertThat(window.lookup("#compare-script-pending").query().isVisible()).isTrue();
             assertThat(window.lookup("#compare-save").query().isDisabled()).isTrue();
             assertThat(window.lookup("#compare-report").query().isDisabled()).isTrue();
@@ -188,7 +189,7 @@ class CompareModeTest {
     }
 
     @Test
-    void onlyAShownSummaryIsComputed(TestWindow window) throws Exception {
+    void aHiddenSummaryOrScriptIsNotComputed(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
         ObservableList<RunningTask> running = window.tasks().running();
         Set<String> titles = ConcurrentHashMap.newKeySet();
@@ -196,11 +197,13 @@ class CompareModeTest {
 
         window.commit(Edit.of("Change", _ -> Designs.cluster().nodes(3).links(1).fenceEach().resource("db").design()));
         window.settle();
-        assertThat(titles).contains("Finding causes").doesNotContain("Summarising");
+        assertThat(titles).contains("Finding causes").doesNotContain("Summarising", "Creating the script");
 
         window.fire("#tab-compare-summary");
         window.settle();
+        assertThat(script(window)).contains("new resource remove web");
         Frames.after(watching::unsubscribe);
+        assertThat(titles).contains("Summarising", "Creating the script");
         assertThat(window.labels("#compare-summary .label")).contains("Single failures");
     }
 
@@ -314,7 +317,6 @@ class CompareModeTest {
         assertThat(window.labels(".difference-change .label")).noneMatch(text -> text.contains("geheim42"));
         Path file = window.home().resolve("change.sh");
         window.dialogs().willChoose(file);
-        window.fire("#compare-script-fold");
         window.fire("#compare-save");
         assertThat(file).isExecutable().content().contains("geheim42");
     }
@@ -374,7 +376,16 @@ class CompareModeTest {
         assertThat(file).content().contains("Changed since", "corosync.conf");
     }
 
-    private static String script(TestWindow window) {
+    /// Unfolds the script, and waits for it.
+    private static String script(TestWindow window) throws Exception {
+        if (!window.lookup("#compare-save").query().isVisible()) {
+            window.fire("#compare-script-fold");
+        }
+        window.settle();
+        return shownScript(window);
+    }
+
+    private static String shownScript(TestWindow window) {
         return window.lookup("#compare-script").queryAs(CodeArea.class).getText();
     }
 

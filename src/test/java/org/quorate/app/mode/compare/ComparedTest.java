@@ -43,7 +43,7 @@ class ComparedTest {
         Compared compared = Compared.of(cluster, design, new Checker(Rules.standard()));
 
         assertThat(compared.comparison().keptSettings()).hasSize(4);
-        assertThat(compared.withImpact().impact().orElseThrow().script().written().text()).doesNotContain("birch standby=\n", "new constraint remove cli-ban");
+        assertThat(ComparedScript.of(compared.comparison()).written().text()).doesNotContain("birch standby=\n", "new constraint remove cli-ban");
     }
 
     @Test
