@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.SimilarFindings;
@@ -17,6 +18,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Gives all of Quorate's advice about failures. A search takes seconds; `LongWork` follows and cancels it.
@@ -35,12 +37,15 @@ public final class Advisor {
     private final Checker checker;
     private final Design design;
     private final Facts facts;
+    /// The design after a fresh start. Its findings and simulations are those that the facts keep.
+    private final Lazy<CheckedDesign> fresh;
 
     /// @param facts of the design, with a cluster status if scenarios start from one
     public Advisor(Checker checker, Design design, Facts facts) {
         this.checker = checker;
         this.design = design;
         this.facts = facts;
+        fresh = new Lazy<>(() -> DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts()));
     }
 
     /// Whether the design is small enough for `sweep` and the report to include advice.
@@ -75,12 +80,31 @@ public final class Advisor {
     }
 
     private Plan planForGoals(List<Weakness> skipped, Consumer<Plan> progress) {
-        return ClosingSteps.addedTo(plan(new GoalAim(), freshStart(), skipped, progress), checker, skipped);
+        return ClosingSteps.addedTo(plan(new GoalAim(), fresh.get(), skipped, progress), checker, skipped);
     }
 
     /// @param instants the events of each step
     public Plan forScenario(List<List<Event>> instants) {
-        return forScenarios(List.of(instants), EnumSet.allOf(StepSymptom.Kind.class), DesignCheck.of(checker, design, facts));
+        return forScenarios(List.of(instants), EnumSet.allOf(StepSymptom.Kind.class), scenarioStart());
+    }
+
+    /// Returns the answer of [#forScenario] if it needs no search: the scenario does no harm, or the kept plan for the goals answers it.
+    public Optional<Plan> knownForScenario(List<List<Event>> instants) {
+        Optional<Plan> kept = keptPlan().filter(plan -> !plan.advice().isEmpty());
+        boolean isHarmless = StepSymptom.in(WhatIf.of(scenarioStart().facts()), instants).isEmpty();
+        if (!isHarmless && kept.isEmpty()) {
+            return Optional.empty();
+        }
+        return missesGoal(List.of(instants)) ? kept : Optional.of(Plan.EMPTY).filter(_ -> isHarmless);
+    }
+
+    private CheckedDesign scenarioStart() {
+        return facts.observed().isEmpty() ? fresh.get() : DesignCheck.of(checker, design, facts);
+    }
+
+    private boolean missesGoal(List<List<List<Event>>> scenarios) {
+        return fresh.get().goals().misses().stream().filter(GoalMiss::isOpen)
+                .anyMatch(miss -> scenarios.contains(List.of(miss.trial().failure().events())));
     }
 
     /// Answers a finding with [Trait#ADVISED], together with those of the same rule about other racks, sites or switches.
@@ -94,7 +118,7 @@ public final class Advisor {
             case FENCING -> Set.of(StepSymptom.Kind.UNFENCED);
             default -> Set.of(StepSymptom.Kind.SERVICE_DOWN, StepSymptom.Kind.RUNS_TWICE);
         };
-        return forScenarios(scenarios, kinds, freshStart());
+        return forScenarios(scenarios, kinds, fresh.get());
     }
 
     /// Returns the findings that [#forFinding] answers together.
@@ -110,8 +134,7 @@ public final class Advisor {
     }
 
     private Plan forScenarios(List<List<List<Event>>> scenarios, Set<StepSymptom.Kind> kinds, CheckedDesign start) {
-        boolean missesGoal = freshStart().goals().misses().stream().filter(GoalMiss::isOpen)
-                .anyMatch(miss -> scenarios.contains(List.of(miss.trial().failure().events())));
+        boolean missesGoal = missesGoal(scenarios);
         if (missesGoal && !forGoals().advice().isEmpty()) {
             return forGoals();
         }
@@ -121,17 +144,23 @@ public final class Advisor {
         boolean isUnanswered = own.advice().isEmpty() && (missesGoal || (!own.proposals().isEmpty() && isReachedWithGoals(aim)));
         // Hardware for this failure alone is wasted if the plan for the goals cures it too.
         boolean buysHardware = own.advice().stream().anyMatch(step -> !step.price().purchases().isEmpty());
-        return isUnanswered || (buysHardware && isReachedWithGoals(aim)) ? forGoals() : own;
+        return isUnanswered || (buysHardware && mayBeReachedWithGoals(aim, start) && isReachedWithGoals(aim)) ? forGoals() : own;
+    }
+
+    /// The plan for the goals takes long, and is not searched for a failure that has nothing in common with what that plan treats.
+    private boolean mayBeReachedWithGoals(Aim aim, CheckedDesign start) {
+        List<Weakness> ofGoals = new GoalAim().weaknesses(fresh.get(), Set.of());
+        if (ofGoals.isEmpty()) {
+            return false;
+        }
+        return !ErrorAim.errorsIn(fresh.get()).isEmpty() || aim.weaknesses(start, Set.of()).stream()
+                .allMatch(own -> ofGoals.stream().anyMatch(other -> own.isRelatedTo(start.facts(), other, fresh.get().facts())));
     }
 
     /// Whether the plan for the goals also cures failures that no goal covers, such as that of the only rack of a site.
     private boolean isReachedWithGoals(Aim aim) {
         List<Advice> advice = forGoals().advice();
         return !advice.isEmpty() && aim.weaknesses(advice.getLast().after(), Set.of()).isEmpty();
-    }
-
-    private CheckedDesign freshStart() {
-        return DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts());
     }
 
     private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {

@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
+import org.quorate.model.ElementId;
 import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
@@ -90,6 +93,17 @@ public final class Weakness {
     /// Whether both have a symptom in common, possibly in different versions of a design.
     public boolean overlaps(Weakness other) {
         return !Collections.disjoint(keys(), other.keys());
+    }
+
+    /// Whether one change may cure both: their causes are of one kind, or an object is down in both.
+    boolean isRelatedTo(Facts facts, Weakness other, Facts itsFacts) {
+        return cause.root().kind() == other.cause.root().kind() || !Collections.disjoint(failed(facts), other.failed(itsFacts));
+    }
+
+    private Set<ElementId> failed(Facts facts) {
+        Stream<Part> dead = symptoms.getFirst().explain(facts).outcomes().stream().flatMap(step -> step.dead().stream()).map(Death::part);
+        Stream<Part> ofMisses = misses().stream().flatMap(miss -> miss.trial().failure().parts().stream());
+        return Stream.concat(dead, ofMisses).map(Part::element).collect(Collectors.toSet());
     }
 
     /// Says what its own failure still does in a changed design.

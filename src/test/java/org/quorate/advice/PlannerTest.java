@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.cure.DraftCase;
+import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 class PlannerTest {
 
@@ -59,6 +61,17 @@ class PlannerTest {
         Plan plan = Advise.advisor(requiring(read("san-one-switch"), FailureKind.STORAGE)).forGoals(parts::add);
 
         assertThat(parts).singleElement().extracting(Plan::proposals).isEqualTo(plan.proposals().subList(0, 1));
+    }
+
+    @Test
+    void hardwareForAnUnrelatedFailureNeedsNoPlanForTheGoals() throws UnclearEventException {
+        Design design = requiring(read("san-one-switch"), FailureKind.STORAGE);
+        Advisor advisor = Advise.advisor(design);
+
+        Plan plan = advisor.forScenario(Advise.instants(design, "sw-san"));
+
+        assertThat(plan.advice()).anyMatch(step -> !step.price().purchases().isEmpty());
+        assertThat(advisor.keptPlan()).isEmpty();
     }
 
     private static long cost(CheckedDesign start, Advice last) {

@@ -227,6 +227,7 @@ final class Screens {
             window.run(Command.FAIL_SELECTION);
             walk.settle();
             window.run(Command.WHAT_IF_END);
+            walk.inspectEach("what-if", "#show-advice");
             selectFirst(Primitive.class);
         }
         walk.atBothSizes(() -> {

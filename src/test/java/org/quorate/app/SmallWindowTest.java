@@ -122,7 +122,6 @@ class SmallWindowTest {
         window.open(Farm.design());
         window.select(window.design().topology().named(Rack.class, "rack-3").orElseThrow().id());
         window.run(Command.FAIL_SELECTION);
-        // Settling would wait for the advice, which takes long in a design of this size.
         Frames.until(() -> window.labels("#consequences .instance-name").contains("pgsql"));
         Frames.pass();
         Node lanes = window.lookup("#timeline-lanes").query();

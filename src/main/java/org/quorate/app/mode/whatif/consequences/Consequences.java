@@ -21,8 +21,8 @@ import org.quorate.text.Names;
 ///
 /// @param summary    of the outcome; empty: a lesson hides it
 /// @param opinion    what crm_simulate says; empty: it was not asked
-/// @param prevention empty: nothing is to be said, or not yet
-record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention,
+/// @param prevention the advice or its offer; empty: nothing is to be said, or not yet
+record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row> prevention,
                     Folding folding) {
 
     private static final int MOST_REASONS = 5;

@@ -52,14 +52,20 @@ public final class ConsequencesPanel implements Panel {
         this.playthrough = playthrough;
         this.second = second;
         this.advisor = advisor;
-        RowView view = new RowView(inspect, rows.getItems());
+        RowView view = new RowView(inspect, advisor::search, rows.getItems());
         rows.setId("consequences");
         rows.setAccessibleText("Consequences");
         rows.setCellFactory(_ -> new ConsequenceCell(view, this::toggle));
         rows.setOnKeyPressed(event -> {
-            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE)
-                    && rows.getSelectionModel().getSelectedItem() instanceof Row.Fold fold) {
+            if (event.getCode() != KeyCode.ENTER && event.getCode() != KeyCode.SPACE) {
+                return;
+            }
+            Row selected = rows.getSelectionModel().getSelectedItem();
+            if (selected instanceof Row.Fold fold) {
                 toggle(fold);
+                event.consume();
+            } else if (selected == Row.AdviceOffer.OPEN) {
+                advisor.search();
                 event.consume();
             }
         });

@@ -93,6 +93,26 @@ sealed interface Row {
         }
     }
 
+    /// Stands for advice that needs a search.
+    enum AdviceOffer implements Row {
+        OPEN("Show advice"), TAKEN("Simulating changes…");
+
+        private final String text;
+
+        AdviceOffer(String text) {
+            this.text = text;
+        }
+
+        String text() {
+            return text;
+        }
+
+        @Override
+        public String spoken() {
+            return Prevention.TITLE + ". " + text;
+        }
+    }
+
     /// What would prevent this.
     record Prevention(List<Hint> hints) implements Row {
 

@@ -1,10 +1,13 @@
 package org.quorate.app.mode.whatif.consequences;
 
 import atlantafx.base.controls.Spacer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
@@ -17,6 +20,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.panel.quorum.VoteBlocks;
+import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.ShortNames;
@@ -35,11 +39,13 @@ final class RowView {
     private static final double[] COLUMNS = {31, 18, 6, 18, 27};
 
     private final Consumer<ElementId> inspect;
+    private final Runnable searchAdvice;
     private final List<Row> rows;
 
     /// @param inspect shows an element in the inspector
     /// @param rows    the live list of all rows
-    RowView(Consumer<ElementId> inspect, List<Row> rows) {
+    RowView(Consumer<ElementId> inspect, Runnable searchAdvice, List<Row> rows) {
+        this.searchAdvice = searchAdvice;
         this.rows = rows;
         this.inspect = inspect;
     }
@@ -50,6 +56,7 @@ final class RowView {
             case Row.Heading(String text, String aside) -> heading(text, aside);
             case Row.Instance instance -> instance(instance);
             case Row.Fold fold -> fold(fold);
+            case Row.AdviceOffer offer -> offer(offer);
             case Row.Prevention prevention -> prevention(prevention);
         };
     }
@@ -98,18 +105,33 @@ final class RowView {
         return row;
     }
 
+    private Region offer(Row.AdviceOffer offer) {
+        if (offer == Row.AdviceOffer.TAKEN) {
+            return preventionCard(List.of(Labels.wrapped(offer.text(), "consequence-line")));
+        }
+        Button search = Buttons.of(offer.text(), searchAdvice);
+        search.setId("show-advice");
+        return preventionCard(List.of(search));
+    }
+
     private Region prevention(Row.Prevention prevention) {
-        VBox words = new VBox(Labels.wrapped(Row.Prevention.TITLE, "consequence"));
-        words.getStyleClass().add("consequence-words");
+        List<Node> lines = new ArrayList<>();
         for (Row.Prevention.Hint hint : prevention.hints()) {
-            hint.lines().forEach(line -> words.getChildren().add(PlanLabels.label(line)));
+            hint.lines().forEach(line -> lines.add(PlanLabels.label(line)));
             hint.element().ifPresent(element -> {
                 Hyperlink link = new Hyperlink("Show in inspector");
                 link.setAccessibleText("Show in inspector: " + hint.sentence());
                 link.setOnAction(_ -> inspect.accept(element));
-                words.getChildren().add(link);
+                lines.add(link);
             });
         }
+        return preventionCard(lines);
+    }
+
+    private static Region preventionCard(List<Node> lines) {
+        VBox words = new VBox(Labels.wrapped(Row.Prevention.TITLE, "consequence"));
+        words.getStyleClass().add("consequence-words");
+        words.getChildren().addAll(lines);
         HBox.setHgrow(words, Priority.ALWAYS);
         HBox box = new HBox(Icons.of("mdi2l-lightbulb-on-outline", "info-icon"), words);
         box.getStyleClass().addAll("consequence-row", "card", "prevention");

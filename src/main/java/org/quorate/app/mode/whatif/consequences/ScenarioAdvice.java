@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
@@ -22,7 +23,7 @@ import org.quorate.rules.Checker;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 
-/// Looks in the background for what would prevent what a playthrough has come to. Belongs to the JavaFX thread.
+/// Shows known advice on the outcome of a playthrough, and otherwise offers to search for it. Belongs to the JavaFX thread.
 public final class ScenarioAdvice {
 
     private final DesignSession session;
@@ -31,7 +32,7 @@ public final class ScenarioAdvice {
     private final Function<Design, Checker> checkers;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private List<List<Event>> asked = List.of();
-    private Optional<Row.Prevention> advice = Optional.empty();
+    private Optional<Row> advice = Optional.empty();
     private @Nullable RunningTask task;
     private boolean silent;
 
@@ -47,8 +48,8 @@ public final class ScenarioAdvice {
         listeners.add(listener);
     }
 
-    /// Empty: nothing is to be said, or not yet.
-    Optional<Row.Prevention> advice() {
+    /// Returns the advice or its offer. Empty: nothing is to be said, or not yet.
+    Optional<Row> advice() {
         return advice;
     }
 
@@ -74,16 +75,44 @@ public final class ScenarioAdvice {
         advice = Optional.empty();
         List<Outcome> outcomes = playthrough.outcomes();
         if (!outcomes.isEmpty() && !silent && !playthrough.startsDegraded()) {
-            Design design = session.design();
-            Facts facts = session.facts();
-            task = tasks.run("Searching for design improvements",
-                    _ -> hints(new Advisor(checkers.apply(design), design, facts).forScenario(instants)), this::tell,
-                    failed -> tell(List.of(new Hint(List.of(new Line(Role.DETAIL, String.valueOf(failed.getMessage()))), Optional.empty()))));
+            Supplier<Advisor> advisor = advisor();
+            task = tasks.run("Checking whether advice is needed", _ -> advisor.get().knownForScenario(instants).map(ScenarioAdvice::hints),
+                    known -> known.ifPresentOrElse(this::tell, this::offer), this::tellFailure).onUserCancel(this::offer);
         }
     }
 
+    /// Starts the search that is on offer.
+    void search() {
+        if (playthrough.isBusy() || !advice.equals(Optional.of(Row.AdviceOffer.OPEN))) {
+            return;
+        }
+        List<List<Event>> instants = asked;
+        Supplier<Advisor> advisor = advisor();
+        show(Optional.of(Row.AdviceOffer.TAKEN));
+        task = tasks.run("Searching for design improvements", _ -> hints(advisor.get().forScenario(instants)), this::tell, this::tellFailure)
+                .onUserCancel(this::offer);
+    }
+
+    private Supplier<Advisor> advisor() {
+        Design design = session.design();
+        Facts facts = session.facts();
+        return () -> new Advisor(checkers.apply(design), design, facts);
+    }
+
+    private void offer() {
+        show(Optional.of(Row.AdviceOffer.OPEN));
+    }
+
+    private void tellFailure(Exception failed) {
+        tell(List.of(new Hint(List.of(new Line(Role.DETAIL, String.valueOf(failed.getMessage()))), Optional.empty())));
+    }
+
     private void tell(List<Hint> hints) {
-        advice = hints.isEmpty() ? Optional.empty() : Optional.of(new Row.Prevention(hints));
+        show(hints.isEmpty() ? Optional.empty() : Optional.of(new Row.Prevention(hints)));
+    }
+
+    private void show(Optional<Row> row) {
+        advice = row;
         listeners.forEach(Runnable::run);
     }
 

@@ -73,6 +73,9 @@ class ConsequencesPanelTest {
         assertThat(consequences(window)).as("before anybody knows what happens").doesNotContain("How to prevent this");
         window.run(Command.WHAT_IF_END);
         assertThat(consequences(window)).contains("How to prevent this");
+        window.fire("#show-advice");
+        window.settle();
+        Frames.pass();
         window.fire(".prevention .hyperlink");
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
         assertThat(window.selection().primary()).isPresent();
