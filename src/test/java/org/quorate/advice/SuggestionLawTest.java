@@ -97,17 +97,21 @@ class SuggestionLawTest {
         List<Advice> found = Advise.advisor(design).forScenario(instants).advice();
         assertThat(Advise.advisor(again(design)).forScenario(instants).advice()).as("a repeated search").extracting(Advice::text)
                 .containsExactlyElementsOf(found.stream().map(Advice::text).toList());
+        Set<String> knownErrors = found.isEmpty() ? Set.of() : errors(design);
         for (Advice advice : found) {
-            Design changed = again(advice.edit().apply(before));
-            Facts facts = Facts.of(advice.edit().apply(before).topology());
+            Design edited = advice.edit().apply(before);
+            Design changed = again(edited);
+            Facts facts = Facts.of(edited.topology());
+            Set<String> errors = errors(changed);
             List<StepSymptom> left = StepSymptom.in(WhatIf.of(facts), instants);
 
-            assertThat(errors(before)).as("%s: %s", instants, advice.text()).containsAll(errors(changed));
+            assertThat(knownErrors).as("%s: %s", instants, advice.text()).containsAll(errors);
             assertThat(left).as("%s: %s", instants, advice.text()).noneMatch(advice.weakness().keys()::contains);
             assertThat(advice.weakness().symptoms()).as("%s: %s", instants, advice.text()).isNotEmpty()
                     .allMatch(symptom -> symptom.replay(facts).isEmpty());
             speaksOfWhatExists(advice, before, changed);
-            before = advice.edit().apply(before);
+            before = edited;
+            knownErrors = errors;
         }
         addsNoHarm(design, before, instants);
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,12 +51,26 @@ import org.xml.sax.SAXException;
 
 class ReportTextTest {
 
+    /// Several tests read the report of one design.
+    private static final Map<Design, Review> REVIEWS = new HashMap<>();
+    private static final Map<Design, String> REPORTS = new HashMap<>();
+
+    @AfterAll
+    static void forgetReports() {
+        REVIEWS.clear();
+        REPORTS.clear();
+    }
+
     private static Review review(Design design) {
+        return REVIEWS.computeIfAbsent(design, ReportTextTest::newReview);
+    }
+
+    private static Review newReview(Design design) {
         return Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()));
     }
 
     private static String report(Design design) {
-        return ReportText.html(review(design));
+        return REPORTS.computeIfAbsent(design, _ -> ReportText.html(review(design)));
     }
 
     private static Design template(String name) {
@@ -146,7 +162,7 @@ class ReportTextTest {
     void itIsOneWellFormedFileWithTheSameBytesEachTime(String template) throws IOException, SAXException, ParserConfigurationException {
         String report = report(template(template));
         assertThat(parsed(report).getDocumentElement().getTagName()).isEqualTo("html");
-        assertThat(report).isEqualTo(report(template(template))).doesNotContain("%d", "%s", "%.");
+        assertThat(report).isEqualTo(ReportText.html(newReview(template(template)))).doesNotContain("%d", "%s", "%.");
         assertThat(report.replaceAll("http://www.w3.org/[\\w/]+", "")).as("nothing from outside").doesNotContain("http:", "https:",
                 "<script", "<link");
     }
@@ -240,7 +256,7 @@ class ReportTextTest {
     void aFixedLargeDesignHasAtMostTwelvePages() throws IOException {
         Review review = review(template("scale-out-16-64-64"));
 
-        assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
+        assertThat(text(report(review.design()))).contains("fence-node01 to fence-node04", "Reviewed by ___",
                 "Goal: complete each failover within 300 s", "down for about 655 s",
                 "Set concurrent-fencing=true", "Assumed concurrent-fencing=false", "10.0.0.11 to 10.0.0.14", "pdu-a1 / 1 to 4",
                 "similar nodes, one at a time: node");

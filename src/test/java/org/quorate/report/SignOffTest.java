@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ class SignOffTest {
     private static final String NETWORK = "goals: [{survive: [host, network], within: 120}]\n";
     private static final String WAIVER =
             "settings: {waivers: [{rule: GOAL-01, object: shop, reason: A switch is ordered, by: Kim, until: %s}]}\n";
+    /// By the number of guests.
+    private static final Map<Integer, byte[]> REFERENCE_REPORTS = new HashMap<>();
 
     private static String source(String name) throws IOException {
         return Files.readString(Path.of("src/test/resources/paths", name + ".yaml"));
@@ -211,7 +214,7 @@ class SignOffTest {
 
     private static PDDocument referenceReport(int guests) throws IOException {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("guests", guests));
-        return Loader.loadPDF(ReportText.pdf(review(design)));
+        return Loader.loadPDF(REFERENCE_REPORTS.computeIfAbsent(guests, _ -> ReportText.pdf(review(design))));
     }
 
     @Test
