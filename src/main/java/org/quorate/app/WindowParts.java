@@ -21,7 +21,8 @@ record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs
         CanvasView canvas = area.canvas();
         EditCommands edits = new EditCommands(work.session(), work.selection(), dialogs, notices, canvas::drawnInside, canvas::toCopy,
                 canvas::paste, () -> area.views().shown().linkRemoval());
-        ReportCommand reports = new ReportCommand(work.store(), work.goals()::checker, work.tasks(), dialogs, notices);
+        ReportCommand reports =
+                new ReportCommand(work.store(), work.session()::meaning, work.goals()::checker, work.tasks(), dialogs, notices);
         WindowModes modes =
                 new WindowModes(stage, work, program, area, dialogs, new WindowModes.Requests(showStartPage, exports, reports, edits));
         WindowPages pages = new WindowPages(stage, work, area.frame(), modes.all(), designShown);

@@ -163,7 +163,7 @@ final class CheckCommand implements Callable<Integer> {
             // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
             boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(input.log()::mayLackChanges)
                     && (isBuilt || !said.topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
-            checked.add(new Checked(design.name(), said, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
+            checked.add(new Checked(design.name(), said, facts, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
                     verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt,
                     goals, events -> replay(design.name(), events)));
         }
@@ -203,9 +203,10 @@ final class CheckCommand implements Callable<Integer> {
                 || whole.topology().all(Primitive.class).findAny().isEmpty() || certain.unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
             return Optional.empty();
         }
-        CheckResult more = files.places().withLines(checker.check(whole)).beyond(certain);
-        return Optional.of(new Checked(files.name(), whole, checker.rules(), more, files.places(), Cause.of(checker, whole, more), List.of(),
-                Optional.empty(), false, GoalMatrix.EMPTY, _ -> Optional.empty()));
+        Facts facts = Facts.of(whole.topology());
+        CheckResult more = files.places().withLines(checker.check(whole, facts)).beyond(certain);
+        return Optional.of(new Checked(files.name(), whole, facts, checker.rules(), more, files.places(), Cause.of(checker, whole, more),
+                List.of(), Optional.empty(), false, GoalMatrix.EMPTY, _ -> Optional.empty()));
     }
 
     private List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {

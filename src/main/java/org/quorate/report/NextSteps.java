@@ -9,10 +9,8 @@ import org.quorate.model.RiskTasks;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.DesignCheck;
 import org.quorate.rules.FindingEntry;
 import org.quorate.rules.FixForecast;
-import org.quorate.rules.Fixer;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -88,12 +86,11 @@ final class NextSteps {
                         Count.of(automatic, "automatic fix", "automatic fixes"))));
     }
 
-    /// Counts by doing what the command does, because one fix can settle or change another finding.
     private int appliedFixes() {
         Facts facts = review.found().filter(_ -> review.changes().isEmpty()).orElse(review.facts());
         // Given a cluster's files, the command omits the rules that concern only a design file.
         Checker checker = review.files().isEmpty() ? review.checker() : review.checker().forCluster();
-        return new Fixer(checker).fix(DesignCheck.of(checker, review.design(), facts), List.of()).applied().size();
+        return FixForecast.appliedFixes(checker, review.design(), facts);
     }
 
     /// The only place that reports the missing file. Results that depend on it are marked as assumed.

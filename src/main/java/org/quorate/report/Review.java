@@ -50,6 +50,7 @@ import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -99,9 +100,19 @@ public record Review(
     /// @param text   of the design, as in its file
     /// @param status of that CIB
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
+        return of(design, text, status, checker, Facts.of(checker.described(design).topology(), Status.ifHealthy(status)));
+    }
+
+    /// The same from the findings, simulations and plan that are kept with some facts.
+    ///
+    /// @param known of the design, with any status
+    public static Review of(Design design, String text, Optional<Observed> status, Checker checker, Facts known) {
         Topology topology = checker.described(design).topology();
-        Facts facts = Facts.of(topology, Status.ifHealthy(status));
-        Optional<Facts> found = status.map(_ -> Facts.of(topology, status));
+        // The report prints sentences of the outcomes, so it cannot use those from before a switch or rack was renamed.
+        boolean isUsable = known.topology().ownAgents().equals(topology.ownAgents())
+                && !Predictions.of(WhatIf.of(known.withoutStatus())).hasFormerNames();
+        Facts facts = withStatus(isUsable ? known : Facts.of(topology), Status.ifHealthy(status));
+        Optional<Facts> found = status.map(_ -> withStatus(facts, status));
         CheckResult result = FixForecast.marked(checker, design, found.orElse(facts), checker.check(design, facts));
         WhatIf fresh = checker.goalSearch(design, facts).whatIf();
         WhatIf whatIf = StartState.of(facts).isImported() ? WhatIf.of(facts, Engine.BUILT_IN) : fresh;
@@ -123,6 +134,13 @@ public record Review(
                 Optional.empty(),
                 Optional.empty(),
                 List.of());
+    }
+
+    private static Facts withStatus(Facts facts, Optional<Observed> status) {
+        if (status.isEmpty()) {
+            return facts.withoutStatus();
+        }
+        return facts.observed().equals(status) ? facts : Facts.of(facts.asWritten(), status);
     }
 
     /// The same, with what has changed.

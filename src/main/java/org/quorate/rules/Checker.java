@@ -149,6 +149,11 @@ public final class Checker {
         return List.of(rules.ids(), severities, today.get(), design.info(), design.settings(), design.goals(), design.scenarios());
     }
 
+    /// Returns a value that is equal only if the findings and verdicts for the same facts are.
+    Object resultKey(Design design) {
+        return List.of(inputs(design), rules, agents, isForCluster, limits);
+    }
+
     private boolean isOmitted(Rule rule) {
         return isForCluster && !rule.appliesToClusters();
     }

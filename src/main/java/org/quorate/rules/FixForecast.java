@@ -18,6 +18,10 @@ public final class FixForecast {
     /// Simulating the goals again costs about as much as this many checks.
     private static final int CHECKS_FOR_GOALS = 10;
 
+    /// What `quorate fix` would do.
+    private record Trial(int applied, Map<FindingId, List<Price>> unsafe) {
+    }
+
     private FixForecast() {
     }
 
@@ -35,13 +39,25 @@ public final class FixForecast {
         if (!applies(design, result)) {
             return result;
         }
-        Map<FindingId, List<Price>> unsafe = new Fixer(checker).fix(DesignCheck.of(checker, design, facts), List.of()).unsafe();
+        Map<FindingId, List<Price>> unsafe = trial(checker, design, facts).unsafe();
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : result.findings()) {
             List<Price> prices = unsafe.getOrDefault(finding.id(), List.of());
             findings.add(prices.isEmpty() || !isAutomatic(finding) ? finding : asChoice(finding, prices));
         }
         return new CheckResult(findings, result.muted(), result.unjudged());
+    }
+
+    /// Counts the automatic fixes by applying them, because one fix can settle or change another finding.
+    public static int appliedFixes(Checker checker, Design design, Facts facts) {
+        return trial(checker, design, facts).applied();
+    }
+
+    private static Trial trial(Checker checker, Design design, Facts facts) {
+        return facts.keep(Trial.class, checker.resultKey(design), () -> {
+            Fixer.Fixed fixed = new Fixer(checker).fix(DesignCheck.of(checker, design, facts), List.of());
+            return new Trial(fixed.applied().size(), fixed.unsafe());
+        });
     }
 
     private static boolean isAutomatic(Finding finding) {

@@ -9,11 +9,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
+import org.quorate.app.document.Meaning;
 import org.quorate.app.files.ReportChoice.Format;
 import org.quorate.app.files.ReportChoice.Since;
 import org.quorate.app.shell.Notices;
@@ -36,15 +38,18 @@ public final class ReportCommand {
     private static final String OF_DESIGN = "The report also lists what has improved or worsened since that version.";
 
     private final DesignStore store;
+    private final Supplier<Meaning> present;
     private final Function<Design, Checker> checkers;
     private final Tasks tasks;
     private final Dialogs dialogs;
     private final Notices notices;
 
+    /// @param present  returns the window's design, with the facts that keep its results
     /// @param checkers returns the checker for a design, with the rules and severities of its profile
-    public ReportCommand(DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs,
+    public ReportCommand(DesignStore store, Supplier<Meaning> present, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs,
             Notices notices) {
         this.store = store;
+        this.present = present;
         this.checkers = checkers;
         this.tasks = tasks;
         this.dialogs = dialogs;
@@ -108,8 +113,9 @@ public final class ReportCommand {
         // an ending that somebody has typed counts
         Path kind = file.toString().toLowerCase(Locale.ROOT).matches("(?s).*\\.(pdf|html?)") ? file : Path.of(file + format.ending());
         boolean isUnsaved = store.isUnsaved(reviewed.design());
+        Meaning shown = present.get();
         tasks.run("Creating the report", _ -> {
-            Review review = review(reviewed, earlier.get());
+            Review review = review(reviewed, earlier.get(), shown);
             byte[] report = ReportText.bytes(review, kind);
             LongWork.checkpoint();
             Optional<String> kept = Places.ofUser().outputFiles().write(file, report);
@@ -121,10 +127,11 @@ public final class ReportCommand {
     }
 
     /// The report names the state of each section, so the state that the window shows does not matter.
-    private Review review(Opened reviewed, Optional<Opened> earlier) {
+    private Review review(Opened reviewed, Optional<Opened> earlier, Meaning shown) {
         Design design = reviewed.design();
         Checker checker = checkers.apply(design);
-        Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status), checker);
+        Facts facts = shown.design().topology().equals(design.topology()) ? shown.facts() : Facts.of(design.topology());
+        Review review = Review.of(design, reviewed.text(), earlier.flatMap(Opened::status), checker, facts);
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())
                         ? review.importedFrom(found.names())

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -28,7 +29,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 /// @param ifNothingElse where the files give a part of a cluster: what more is found if that part is all of it
 /// @param isBuilt  whether the files build the cluster, so that they fail by what they leave out, too
 /// @param replay   returns the `simulate` command for this design with some arguments, if the shell can quote them
-public record Checked(String name, Design design, Rules rules, CheckResult result, Location.Finder places, List<Cause> causes,
+public record Checked(String name, Design design, Facts facts, Rules rules, CheckResult result, Location.Finder places, List<Cause> causes,
                       List<ToolVerdict> verdicts, Optional<Checked> ifNothingElse, boolean isBuilt, GoalMatrix goals,
                       Function<List<String>, Optional<String>> replay) {
 

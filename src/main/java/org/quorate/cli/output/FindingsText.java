@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.quorate.analysis.Facts;
 import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
@@ -37,7 +36,7 @@ final class FindingsText {
 
     void print() {
         List<FindingEntry> entries = out.isVerbose() ? design.causes().stream().map(FindingEntry::of).toList()
-                : FindingEntry.of(design.causes(), Facts.of(design.design().topology()));
+                : FindingEntry.of(design.causes(), design.facts());
         entries.forEach(this::printEntry);
         for (ToolVerdict verdict : design.verdicts()) {
             out.paragraph();

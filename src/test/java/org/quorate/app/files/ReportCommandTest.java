@@ -1,16 +1,21 @@
 package org.quorate.app.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.quorate.simulate.goal.search.WeakDesigns.read;
+import static org.quorate.simulate.goal.search.WeakDesigns.requiring;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.advice.Advise;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -19,9 +24,14 @@ import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
+import org.quorate.report.ReportText;
+import org.quorate.report.Review;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.work.CountedWork;
 
 /// *File > Report…*
 @ExtendWith(WindowExtension.class)
@@ -68,6 +78,28 @@ class ReportCommandTest {
         assertThat(report(window, "review.html")).content().contains("Cluster design review", "guest1").doesNotContain("Changed since");
         window.dialogs().willFill(form -> choose(form, "#report-format", 1));
         assertThat(report(window, "page")).content().startsWith("<!DOCTYPE html>");
+    }
+
+    @Test
+    void theExportAndTheReportUseTheVerdictsAndThePlanOfTheWindow(TestWindow window) throws Exception {
+        window.open(requiring(read("san-one-switch"), FailureKind.STORAGE));
+        window.run(Command.VIEW_GOALS);
+        window.settle();
+        Design design = window.design();
+        String text = window.store().present().text();
+        StringBuilder fresh = new StringBuilder();
+        CountedWork ofPlan = CountedWork.of(() -> assertThat(Advise.goals(design).worded().advice()).isNotEmpty());
+        CountedWork alone = CountedWork.of(() -> fresh.append(ReportText.html(Review.of(design, text, Optional.empty(), Advise.CHECKER))));
+
+        CountedWork ofExport = CountedWork.of(() -> assertThatNoException().isThrownBy(() -> {
+            window.run(Command.EXPORT);
+            window.settle();
+        }));
+        CountedWork ofReport = CountedWork.of(() -> assertThatNoException().isThrownBy(() -> report(window, "review.html")));
+
+        assertThat(ofExport.predictions()).isZero();
+        assertThat(ofReport.predictions()).isLessThanOrEqualTo(alone.predictions() - ofPlan.predictions());
+        assertThat(window.home().resolve("review.html")).content(StandardCharsets.UTF_8).isEqualTo(fresh.toString());
     }
 
     @Test

@@ -14,6 +14,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.quorate.analysis.Facts;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.document.Derived;
@@ -199,8 +200,9 @@ public final class ProblemsPanel implements Panel {
     private void judge() {
         if (!check.isStale()) {
             Design design = session.design();
+            Facts facts = session.facts();
             check.value().ifPresent(result -> count.set(result.findings().size()));
-            check.value().ifPresent(result -> judging.run(() -> Judged.of(design, checker.apply(design), result), this::show));
+            check.value().ifPresent(result -> judging.run(() -> Judged.of(design, facts, checker.apply(design), result), this::show));
         }
     }
 

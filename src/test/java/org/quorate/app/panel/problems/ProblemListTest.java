@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.rules.CheckResult;
@@ -22,7 +23,8 @@ class ProblemListTest {
             racks = racks.rack("rack" + rack);
             findings.add(new Finding("DOM-02", Severity.ERROR, "A fault.", List.of(Designs.id("rack" + rack)), List.of(), List.of()));
         }
-        Judged judged = Judged.of(racks.design(), new Checker(Rules.standard()), new CheckResult(findings, List.of(), List.of()));
+        Judged judged = Judged.of(racks.design(), Facts.of(racks.design().topology()), new Checker(Rules.standard()),
+                new CheckResult(findings, List.of(), List.of()));
         ProblemList list = new ProblemList();
 
         assertThat(list.rows(judged)).extracting(Row::spoken)

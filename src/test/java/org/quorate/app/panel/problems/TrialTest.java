@@ -31,7 +31,7 @@ class TrialTest {
         Finding finding = new Finding(found.rule(), found.severity(), found.message(), found.subjects(), found.because(),
                 List.of(harmful, harmless));
         findings.set(findings.indexOf(found), finding);
-        Judged judged = Judged.of(design, checker, new CheckResult(findings, List.of(), List.of()));
+        Judged judged = Judged.of(design, Facts.of(design.topology()), checker, new CheckResult(findings, List.of(), List.of()));
         List<Trial> trials = Trial.of(judged, new Meaning(design, Facts.of(design.topology())), finding);
         assertThat(trials).extracting(Trial::fix).containsExactly(harmless, harmful);
         assertThat(trials.getFirst().isPlain()).isTrue();
