@@ -18,6 +18,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Observed;
 import org.quorate.analysis.Origins;
 import org.quorate.diff.Comparison;
+import org.quorate.diff.KnownFacts;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -162,8 +163,9 @@ public record Review(
         Design before = sources.isEmpty() ? earlier : RuntimeValues.deployed(earlier, alone);
         Design after = sources.isEmpty() ? design : RuntimeValues.deployed(design, alone);
         Optional<Observed> status = found.flatMap(Facts::observed);
-        Comparison comparison = cluster.isEmpty() ? Comparison.of(before, after, Status.ifHealthy(status), checker)
-                : Comparison.keepingSettings(before, after, Status.ifHealthy(status), checker);
+        KnownFacts known = new KnownFacts(List.of(facts));
+        Comparison comparison = cluster.isEmpty() ? Comparison.of(before, after, Status.ifHealthy(status), checker, known)
+                : Comparison.keepingSettings(before, after, Status.ifHealthy(status), checker, known);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
         Optional<Facts> unchanged = status.map(_ -> Facts.of(checker.described(alone).topology(), status));
         boolean isGuessed = status.isEmpty() && changed.arePending() && said.cib() && !isRefused();

@@ -13,9 +13,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
+import org.quorate.advice.Advise;
+import org.quorate.advice.Advisor;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.CheckAnswer;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.search.WeakDesigns;
 
-/// Compares the work of `check` with the committed counts. `-Dgolden.update=true` writes them anew.
+/// Compares the work of `check` and of a plan with the committed counts. `-Dgolden.update=true` writes them anew.
 class WorkCountsTest {
 
     private static final Path COUNTS = Path.of("src/test/resources/golden/work-counts.txt");
@@ -39,6 +45,8 @@ class WorkCountsTest {
             CountedWork work = workOf(design);
             rows.add(ROW.formatted(design, work.predictions(), work.schedulerRuns(), work.fencingPlans()));
         }
+        CountedWork plan = workOfPlan();
+        rows.add(ROW.formatted("the plan for paths/san-one-switch.yaml", plan.predictions(), plan.schedulerRuns(), plan.fencingPlans()));
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(COUNTS, String.join("\n", rows) + "\n");
         }
@@ -82,6 +90,14 @@ class WorkCountsTest {
             }
         }
         return deviations;
+    }
+
+    /// Counts what the Goals view adds to the verdicts when it shows a plan.
+    private static CountedWork workOfPlan() {
+        Design design = WeakDesigns.requiring(WeakDesigns.read("san-one-switch"), FailureKind.NETWORK, FailureKind.STORAGE);
+        Facts facts = Facts.of(design.topology());
+        Advise.CHECKER.goals(design, facts, Advise.CHECKER.check(design, facts));
+        return CountedWork.of(() -> new Advisor(Advise.CHECKER, design, facts).forGoals().worded());
     }
 
     private CountedWork workOf(String design) {
