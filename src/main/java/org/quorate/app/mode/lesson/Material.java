@@ -17,13 +17,14 @@ import org.quorate.lesson.Step;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Names;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
-import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// What a lesson is made of, read and played before it is shown.
@@ -71,10 +72,10 @@ record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> po
     }
 
     private static boolean isAboutNetworks(Lesson lesson, Design start) {
-        WhatIf whatIf = WhatIf.of(Facts.of(start.topology()));
+        EventWords words = new EventWords(Facts.of(start.topology()), Names.of(start.topology().elements()));
         for (Scenario scenario : lesson.scenarios()) {
             try {
-                if (whatIf.words().instants(scenario.steps()).stream().flatMap(List::stream).anyMatch(event -> isOfNetwork(event, start))) {
+                if (words.instants(scenario.steps()).stream().flatMap(List::stream).anyMatch(event -> isOfNetwork(event, start))) {
                     return true;
                 }
             } catch (UnclearEventException notYetThere) {
