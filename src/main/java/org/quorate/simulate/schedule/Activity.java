@@ -54,6 +54,9 @@ record Activity(List<Integer> nodes, Role role, Role next, Set<Mark> marks, Set<
     }
 
     Activity marked(Mark mark) {
+        if (marks.contains(mark)) {
+            return this;
+        }
         Set<Mark> all = new java.util.HashSet<>(marks);
         all.add(mark);
         return new Activity(nodes, role, next, Set.copyOf(all), knownOn, bans, cleared, lock, migration, name);
