@@ -168,6 +168,11 @@ public final class Checker {
         return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> checked);
     }
 
+    /// Returns the verdicts of [#goals] sooner, in a matrix that need not be [explained][GoalMatrix#isExplained].
+    public GoalMatrix verdicts(Design design, Facts facts, CheckResult checked) {
+        return withDoubts(each -> goalSearch(design, each).verdicts(described(design), today.get()), design, facts, () -> checked);
+    }
+
     /// The same for a caller that reads only the misses; see [GoalSearch#misses].
     GoalMatrix misses(Design design, Facts facts) {
         return withDoubts(each -> goalSearch(design, each).misses(described(design), today.get()), design, facts,

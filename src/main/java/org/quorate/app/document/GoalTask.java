@@ -25,8 +25,9 @@ import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 
-/// Computes the goal matrix of a window in the background. It starts after the other findings, with the required kinds of failure.
-/// The remaining kinds follow only while the Goals view is shown. Belongs to the JavaFX thread.
+/// Computes the goal matrix of a window in the background. It starts after the other findings, with the verdicts for the required kinds of
+/// failure, and then explains them. The remaining kinds follow only while the Goals view is shown, after its first advice.
+/// Belongs to the JavaFX thread.
 public final class GoalTask {
 
     private final DesignSession session;
@@ -44,6 +45,9 @@ public final class GoalTask {
     private Optional<String> failure = Optional.empty();
     private boolean isShown;
     private boolean isAmending;
+    private boolean awaitsAdvice;
+    /// Whether the remaining kinds are due, but wait for advice.
+    private boolean isPostponed;
     private List<FailureKind> shownKinds = FailureKind.SINGLE;
     /// The findings before those about goals were added.
     private Optional<CheckResult> ofRules = Optional.empty();
@@ -60,6 +64,10 @@ public final class GoalTask {
 
     /// The matrix for the view.
     public record Result(GoalOverview overview, boolean hasAllKinds) {
+
+        public boolean isExplained() {
+            return overview.matrix().isExplained();
+        }
     }
 
     /// @param isHidden whether a lesson hides all findings
@@ -85,23 +93,28 @@ public final class GoalTask {
         return isActive() && (design.hasGoals() || !design.scenarios().isEmpty());
     }
 
-    /// Returns whether the verdict of the present design is still to come.
+    /// Returns whether the verdicts of the present design, or their explanations, are still to come.
     public boolean isPending() {
-        return isExpected() && required.isEmpty() && failure.isEmpty();
+        return isExpected() && explained().isEmpty() && failure.isEmpty();
     }
 
     public boolean isBusy() {
-        return running != null;
+        return running != null || isPostponed;
     }
 
-    /// Returns the verdicts of the present design, once they are known.
+    /// Returns the verdicts of the present design, once they are known. Their conditions may not be identified yet.
     public Optional<GoalMatrix> required() {
         return required;
     }
 
+    /// Returns the same once it is the result of [Checker#goals].
+    public Optional<GoalMatrix> explained() {
+        return required.filter(GoalMatrix::isExplained);
+    }
+
     /// Returns the verdict for the header of a script.
     public List<String> header() {
-        return required.map(matrix -> GoalSummary.lines(matrix, check.value().orElseThrow()))
+        return explained().map(matrix -> GoalSummary.lines(matrix, check.value().orElseThrow()))
                 .orElse(isExpected() ? List.of("The goals have not been checked.") : List.of());
     }
 
@@ -124,6 +137,14 @@ public final class GoalTask {
             running = null;
         }
         advance();
+    }
+
+    /// While the view waits for its first advice, no search for the remaining kinds starts. A listener may call this.
+    public void setAwaitsAdvice(boolean awaits) {
+        awaitsAdvice = awaits;
+        if (!awaits && isPostponed) {
+            tasks.foreground().execute(this::advance);
+        }
     }
 
     /// Returns the computation of all kinds for the present design, for any thread.
@@ -162,13 +183,13 @@ public final class GoalTask {
     }
 
     public boolean isFinishing() {
-        return search == Search.FINISHING && isBusy();
+        return search == Search.FINISHING && running != null;
     }
 
     /// Searches without a limit. The present result stays until that ends.
     public void finishSearch() {
         Meaning meaning = session.meaning();
-        CheckResult others = ofRules.or(() -> check.value().map(PendingFindings::removedFrom)).orElseThrow();
+        CheckResult others = findingsOfRules();
         List<FailureKind> kinds = shownKinds;
         search = Search.FINISHING;
         start(() -> {
@@ -211,29 +232,58 @@ public final class GoalTask {
     }
 
     private void advance() {
-        PendingFindings shown = isPending() ? pending : PendingFindings.NONE;
+        boolean lacksVerdicts = isPending() && required.isEmpty();
+        PendingFindings shown = lacksVerdicts ? pending : PendingFindings.NONE;
+        isPostponed = false;
         check.value().ifPresent(present -> amend(shown.in(present, session.design().topology())));
         if (running == null && failure.isEmpty() && isActive() && !check.isStale() && check.value().isPresent()) {
             Meaning meaning = session.meaning();
-            if (isPending()) {
-                searchRequired(meaning, PendingFindings.removedFrom(check.value().orElseThrow()));
-            } else if (isShown && result.isEmpty() && required.filter(matrix -> !matrix.cells().isEmpty()).isPresent()) {
+            CheckResult others = findingsOfRules();
+            if (lacksVerdicts) {
+                ofRules = Optional.of(others);
+                start(() -> checkVerdicts(checkers.apply(meaning.design()), meaning, others), this::publish);
+            } else if (isShown && required.filter(this::lacksOverview).isPresent()) {
                 GoalMatrix matrix = required.orElseThrow();
-                start(() -> GoalOverview.of(matrix, meaning.facts()), some -> result = Optional.of(new Result(some, false)));
+                start(() -> GoalOverview.of(matrix, meaning.facts()), this::showRequired);
+            } else if (isPending()) {
+                start(() -> checkRequired(checkers.apply(meaning.design()), meaning, others), this::publish);
             } else if (isShown && result.filter(Result::hasAllKinds).isEmpty()) {
-                start(allKinds(), all -> result = Optional.of(new Result(all, true)));
+                searchRemainingKinds();
             }
         }
         listeners.forEach(Runnable::run);
     }
 
-    private void searchRequired(Meaning meaning, CheckResult others) {
-        ofRules = Optional.of(others);
-        start(() -> checkRequired(checkers.apply(meaning.design()), meaning, others), this::publish);
+    private CheckResult findingsOfRules() {
+        return ofRules.or(() -> check.value().map(PendingFindings::removedFrom)).orElseThrow();
+    }
+
+    private boolean lacksOverview(GoalMatrix matrix) {
+        return !matrix.cells().isEmpty() && result.filter(present -> present.isExplained() || !matrix.isExplained()).isEmpty();
+    }
+
+    /// The view hears of the result before the next step is chosen, because it may ask for advice.
+    private void showRequired(GoalOverview overview) {
+        result = Optional.of(new Result(overview, false));
+        listeners.forEach(Runnable::run);
+    }
+
+    private void searchRemainingKinds() {
+        isPostponed = awaitsAdvice;
+        if (!isPostponed) {
+            start(allKinds(), all -> result = Optional.of(new Result(all, true)));
+        }
+    }
+
+    private Checked checkVerdicts(Checker checker, Meaning meaning, CheckResult others) {
+        return withFindings(checker.verdicts(meaning.design(), meaning.facts(), others), checker, meaning, others);
     }
 
     private Checked checkRequired(Checker checker, Meaning meaning, CheckResult others) {
-        GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts(), others);
+        return withFindings(checker.goals(meaning.design(), meaning.facts(), others), checker, meaning, others);
+    }
+
+    private Checked withFindings(GoalMatrix matrix, Checker checker, Meaning meaning, CheckResult others) {
         return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
     }
 
@@ -268,7 +318,8 @@ public final class GoalTask {
 
     private final class Run implements LongWork.Monitor {
 
-        private static final int STEPS = 20;
+        /// Each step paints the bar again, which competes with the search.
+        private static final int STEPS = 10;
 
         private final AtomicInteger reported = new AtomicInteger();
 

@@ -30,6 +30,8 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     public static final String WAIVER_PREFIX = "assumed:";
     private static final int NAMED = 4;
 
+    private static final Assumption UNEXPLAINED = note("the missing data is as assumed");
+
     public Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
             String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds) {
         this(fact, part, name, kinds, avoided, condition, waiver, seconds, Optional.empty());
@@ -48,6 +50,11 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     public static Assumption note(MissingFact fact, String sentence) {
         return new Assumption(fact, Optional.empty(), "", List.of(), List.of(), sentence, Optional.empty());
+    }
+
+    /// Creates the substitute for open conditions that the search has not identified yet.
+    public static Assumption unexplained(FailureKind kind) {
+        return UNEXPLAINED.withKinds(List.of(kind));
     }
 
     /// Creates a condition that shares one clause with those of the same pattern.
@@ -92,6 +99,10 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
         return part.equals(other.part) && seconds.isPresent() && other.seconds.filter(less -> less < seconds.get()).isPresent();
     }
 
+    public boolean isUnexplained() {
+        return withKinds(List.of()).equals(UNEXPLAINED);
+    }
+
     public boolean isOpen() {
         return waiver.isEmpty();
     }
@@ -103,14 +114,16 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     /// Returns the waiver that accepts this fact of this object as assumed.
     public Settings.Waiver acceptance(String reason, String by, Optional<LocalDate> until) {
-        return new Settings.Waiver(GoalMiss.RULE, object(), reason, by, until, Optional.of(waiverName()));
+        return new Settings.Waiver(GoalMiss.RULE, object(), reason, by, until, Optional.of(waiverName(fact)));
     }
 
     /// Attaches the first of some waivers that accepts it.
     public Assumption acceptedBy(List<Settings.Waiver> waivers) {
-        Optional<Settings.Waiver> found = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)
-                && each.failure().equals(Optional.of(waiverName())) && object().filter(each::covers).isPresent()).findFirst();
-        return with(found);
+        return with(object().flatMap(object -> waivers.stream().filter(each -> accepts(each, fact, object)).findFirst()));
+    }
+
+    public static boolean accepts(Settings.Waiver waiver, MissingFact fact, ElementId object) {
+        return waiver.rule().equals(GoalMiss.RULE) && waiver.failure().equals(Optional.of(waiverName(fact))) && waiver.covers(object);
     }
 
     public Assumption with(Optional<Settings.Waiver> acceptance) {
@@ -121,7 +134,7 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
         return new Assumption(fact, part, name, others, avoided, condition, waiver, seconds, pattern);
     }
 
-    private String waiverName() {
+    private static String waiverName(MissingFact fact) {
         return WAIVER_PREFIX + fact.word();
     }
 }

@@ -7,6 +7,9 @@ package org.quorate.simulate.goal;
 /// @param isCutShort whether a search with `SearchLimits.EXHAUSTIVE` would close the gap
 public record GoalGap(String label, String text, boolean isCutShort) {
 
+    /// The gap of a cell with an [unexplained][Assumption#unexplained] condition.
+    public static final GoalGap UNEXPLAINED = new GoalGap("conditional", "The result depends on missing data.");
+
     public GoalGap(String label, String text) {
         this(label, text, false);
     }

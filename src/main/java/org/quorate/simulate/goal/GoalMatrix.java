@@ -36,6 +36,12 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
         return new GoalMatrix(columns, cells, scenarios, assumptions, entries);
     }
 
+    /// Whether all conditions are identified. The verdicts are final in either case.
+    public boolean isExplained() {
+        return assumptions.stream().noneMatch(Assumption::isUnexplained)
+                && cells.stream().flatMap(cell -> cell.gap().stream()).noneMatch(GoalGap.UNEXPLAINED::equals);
+    }
+
     public List<GoalService> services() {
         return byService().stream().map(own -> own.getFirst().service()).toList();
     }

@@ -28,6 +28,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.work.CountedWork;
 
 @ExtendWith(WindowExtension.class)
 class GoalTaskTest {
@@ -41,6 +42,7 @@ class GoalTaskTest {
     private final Derived<Meaning, CheckResult> check = new Derived<>(session, _ -> session.meaning(),
             meaning -> checker.check(meaning.design()), jobs::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
     private boolean isHidden;
+    private boolean isAdvising;
     private final GoalTask task =
             new GoalTask(session, new Tasks(jobs::add, Runnable::run), check, _ -> checker, () -> isHidden, result -> result);
 
@@ -58,6 +60,44 @@ class GoalTaskTest {
         jobs.pop().run();
         assertThat(task.result().orElseThrow().overview().matrix().columns()).hasSize(7);
         assertThat(jobs).isEmpty();
+    }
+
+    @Test
+    void verdictsAreShownBeforeTheirConditions() {
+        runAll();
+        TestWindow.load(session, TestWindow.read(Path.of("src/test/resources/conditions/two-rooms.yaml")));
+        task.setShown(true);
+        jobs.pop().run();
+        jobs.pop().run();
+        assertThat(task.required().orElseThrow().isConditional()).isTrue();
+        assertThat(task.explained()).isEmpty();
+        assertThat(task.isPending()).isTrue();
+        assertThat(task.header()).containsExactly("The goals have not been checked.");
+        jobs.pop().run();
+        GoalTask.Result early = task.result().orElseThrow();
+        assertThat(early.isExplained()).isFalse();
+        jobs.pop().run();
+        assertThat(task.explained()).contains(checker.goals(session.design(), session.facts()));
+        assertThat(task.header()).anyMatch(line -> line.contains("qnetd is in neither east nor west"));
+        assertThat(task.result()).containsSame(early);
+        jobs.pop().run();
+        assertThat(task.result().orElseThrow().overview().matrix()).isSameAs(task.explained().orElseThrow());
+    }
+
+    @Test
+    void furtherKindsWaitForTheFirstAdvice() {
+        runAll();
+        task.setShown(true);
+        task.listen(() -> task.setAwaitsAdvice(isAdvising));
+        isAdvising = true;
+        assertThat(CountedWork.of(this::runAll).predictions()).isZero();
+        assertThat(task.result().orElseThrow().hasAllKinds()).isFalse();
+        assertThat(task.isBusy()).isTrue();
+        isAdvising = false;
+        task.setAwaitsAdvice(false);
+        runAll();
+        assertThat(task.result().orElseThrow().hasAllKinds()).isTrue();
+        assertThat(task.isBusy()).isFalse();
     }
 
     @Test

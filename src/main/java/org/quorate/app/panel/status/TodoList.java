@@ -95,7 +95,7 @@ public final class TodoList {
         if (!design.hasGoals() && design.scenarios().isEmpty()) {
             return CheckedSteps.noGoals(design.topology().all(Primitive.class).anyMatch(each -> !each.isFenceDevice()));
         }
-        if (!goals.isExpected() || goals.isPending()) {
+        if (!goals.isExpected() || (goals.isPending() && goals.required().isEmpty())) {
             return StepState.of(Mark.NONE, goals.isExpected() ? "checking" : "not checked", CheckedSteps.GOALS);
         }
         return goals.required().map(CheckedSteps::goals)

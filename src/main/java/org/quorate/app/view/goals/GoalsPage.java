@@ -33,6 +33,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Connects the matrix, its side panel and the background search. Results of an earlier design stay, dimmed, until new ones arrive.
+/// The matrix gets the new verdicts first. The side panel and the footer wait for their explanations.
 final class GoalsPage extends BorderPane {
 
     private final GoalTask task;
@@ -161,10 +162,10 @@ final class GoalsPage extends BorderPane {
                 requestFocus();
             }
         } else if (!result.equals(shown)) {
-            details.setDisable(false);
+            details.setDisable(!result.get().isExplained());
             show(result.get());
         }
-        details.setDisable(result.isEmpty());
+        details.setDisable(!isExplained());
         task.failure().ifPresent(reason -> header.show("The goals could not be checked", reason));
         if (result.isPresent() || getParent() == null) {
             patience.stop();
@@ -174,11 +175,15 @@ final class GoalsPage extends BorderPane {
         }
     }
 
+    private boolean isExplained() {
+        return shown.filter(GoalTask.Result::isExplained).isPresent();
+    }
+
     private void dim() {
         Set<FailureKind> stale = EnumSet.allOf(FailureKind.class);
         shown.ifPresent(result -> result.overview().matrix().columns().forEach(column -> stale.remove(column.kind())));
         grid.dim(stale);
-        footer.setDisable(shown.isEmpty());
+        footer.setDisable(!isExplained());
         boolean isAlive = task.failure().isEmpty();
         header.showState(isAlive && shown.isEmpty(), isAlive && shown.filter(GoalTask.Result::hasAllKinds).isEmpty());
     }
@@ -192,7 +197,9 @@ final class GoalsPage extends BorderPane {
         whole = Optional.of(whole.map(overview.table()::completedFrom).orElse(overview.table()));
         table = Optional.of(whole.get().answered());
         header.show(overview, Services.of(editing.session().facts()));
-        footer.show(overview, table.get().omission());
+        if (result.isExplained()) {
+            footer.show(overview, table.get().omission());
+        }
         grid.show(table.get());
         if (isChosen) {
             int column = chosenKind.map(table.get().kinds()::indexOf).filter(index -> index >= 0).orElse(grid.current().column());
@@ -207,7 +214,10 @@ final class GoalsPage extends BorderPane {
 
     /// Identifies the content of the side panel, which stays when only other columns arrive.
     private Optional<Object> explained() {
-        if (isAsking && shown.isPresent()) {
+        if (!isExplained()) {
+            return Optional.empty();
+        }
+        if (isAsking) {
             return Optional.of(shown.get().overview().matrix().required().size());
         }
         return focus().map(focus -> List.of(focus.row().label(), focus.cell().kind()));
@@ -232,6 +242,9 @@ final class GoalsPage extends BorderPane {
     }
 
     private void explain() {
+        if (shown.isPresent() && !isExplained()) {
+            return;
+        }
         Optional<GoalColumn> column = column();
         Optional<GoalMatrix> matrix = shown.map(result -> result.overview().matrix());
         isAsking = isAsking && matrix.map(details::hasMissingData).orElse(true);

@@ -57,6 +57,7 @@ public final class GoalsView implements DesignView {
         editing = new GoalEditing(session, dialogs);
         details = new GoalDetails(editing, navigation, tasks, remedy, offersFixes);
         page = new GoalsPage(task, editing, navigation, details);
+        remedy.awaitsAdvice().subscribe(task::setAwaitsAdvice);
     }
 
     /// Makes the worst cell current, and explains it.

@@ -18,9 +18,10 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Finds the conditions under which a service meets a requirement that no simulated failure misses.
 ///
-/// @param waivers those that have not expired
+/// @param waivers  those that have not expired
+/// @param explains whether to identify the missing facts even if the verdict does not depend on which they are
 record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases> worstCases, SearchLimits limits,
-        List<Settings.Waiver> waivers) {
+        List<Settings.Waiver> waivers, boolean explains) {
 
     /// A cell that no goal requires is not worth the moves.
     private static final SearchLimits START_STATE = new SearchLimits(0, 0);
@@ -37,7 +38,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
         SearchExtent extent = SearchExtent.COMPLETE;
         if (requirement.mustSurvive()) {
             WorstCases.Result worst = worstCases.get().of(service.name(), requirement, isAccepted, isRequired ? limits : START_STATE);
-            conditions.addAll(words.against(worst.threats(), kind));
+            conditions.addAll(canWait(worst) ? List.of(Assumption.unexplained(kind)) : against(worst));
             extent = isRequired ? worst.extent() : extent;
             List<GoalTrial> binding = trials.stream().filter(trial -> isRequired && !isAccepted.test(trial.failure())).toList();
             conditions.addAll(new RecoveryConditions(context, kind).of(service, binding));
@@ -59,6 +60,19 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
                 extent);
     }
 
+    /// Misses make a verdict conditional whichever facts decide them, unless some of these facts may be accepted.
+    private boolean canWait(WorstCases.Result worst) {
+        return !explains && !worst.misses().isEmpty() && waivers.stream().noneMatch(waiver -> acceptsSuspect(waiver, worst));
+    }
+
+    private boolean acceptsSuspect(Settings.Waiver waiver, WorstCases.Result worst) {
+        return worstCases.get().suspects(worst).anyMatch(each -> Assumption.accepts(waiver, each.fact(), each.part().element()));
+    }
+
+    private List<Assumption> against(WorstCases.Result worst) {
+        return new Conditions(context.whatIf().facts()).against(worstCases.get().threats(worst), kind);
+    }
+
     /// Returns the conditions that matter only after failures whose risk is accepted. They make the verdict Accepted instead of Met.
     private List<Assumption> coveredByRisks(GoalService service, Requirement requirement, List<GoalTrial> trials) {
         for (Settings.Waiver waiver : waivers) {
@@ -71,8 +85,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
                         .toList();
             }
             if (worstCases.get().failures().anyMatch(failure -> failure.isAccepted(service, waiver))) {
-                List<WorstCases.Threat> threats = worstCases.get().of(service.name(), requirement, _ -> false, limits).threats();
-                return new Conditions(context.whatIf().facts()).against(threats, kind).stream()
+                return against(worstCases.get().of(service.name(), requirement, _ -> false, limits)).stream()
                         .map(each -> each.with(Optional.of(waiver))).toList();
             }
         }

@@ -215,6 +215,9 @@ public record Conditions(Facts facts) {
         if (open.isEmpty()) {
             return Optional.empty();
         }
+        if (open.stream().anyMatch(Assumption::isUnexplained)) {
+            return Optional.of(GoalGap.UNEXPLAINED);
+        }
         List<String> clauses = Assumption.clauses(open);
         String more = clauses.size() > NAMED ? ", and %s".formatted(Count.of(clauses.size() - NAMED, "more condition")) : "";
         String text = "%s if %s%s.".formatted(start, String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size()))), more);

@@ -53,6 +53,11 @@ public final class GoalSearch {
     private static final Comparator<FencingOutcome> BY_DIFFICULTY =
             Comparator.comparing((FencingOutcome each) -> !each.possible()).thenComparingInt(each -> each.level().orElse(0));
 
+    /// How much of a matrix its caller needs.
+    private enum Depth {
+        MISSES, VERDICTS, EXPLANATIONS
+    }
+
     private record Subject(FailureKind kind, boolean duringMaintenance) {
     }
 
@@ -104,12 +109,17 @@ public final class GoalSearch {
         return matrix(design, today, new Requirements(facts, design).kinds());
     }
 
+    /// Returns the same verdicts sooner, in a matrix that need not be [explained][GoalMatrix#isExplained].
+    public GoalMatrix verdicts(Design design, LocalDate today) {
+        return matrix(design, today, new Requirements(facts, design).kinds(), Depth.VERDICTS);
+    }
+
     /// Returns the required cells without their conditions, which cause no miss and take most of the time. Only the misses count.
     public GoalMatrix misses(Design design, LocalDate today) {
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
         Requirements requirements = new Requirements(facts, design);
         List<GoalColumn> columns = requirements.kinds().stream().distinct().sorted().map(this::column).toList();
-        return new GoalMatrix(columns, cells(columns, requirements, waivers, false), List.of(), List.of());
+        return new GoalMatrix(columns, cells(columns, requirements, waivers, Depth.MISSES), List.of(), List.of());
     }
 
     /// Returns all kinds of single failure, and the others that are required.
@@ -125,10 +135,14 @@ public final class GoalSearch {
     /// @param design has the topology of the facts
     /// @param today  decides which waivers have expired
     public GoalMatrix matrix(Design design, LocalDate today, Collection<FailureKind> kinds) {
+        return matrix(design, today, kinds, Depth.EXPLANATIONS);
+    }
+
+    private GoalMatrix matrix(Design design, LocalDate today, Collection<FailureKind> kinds, Depth depth) {
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
         Requirements requirements = new Requirements(facts, design);
         List<GoalColumn> columns = kinds.stream().distinct().sorted().map(this::column).toList();
-        List<GoalCell> cells = cells(columns, requirements, waivers, true);
+        List<GoalCell> cells = cells(columns, requirements, waivers, depth);
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
         List<Assumption> notes = columns.isEmpty() ? List.of() : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns));
@@ -174,19 +188,18 @@ public final class GoalSearch {
         return context.get().runner().plan(failure);
     }
 
-    private List<GoalCell> cells(List<GoalColumn> columns, Requirements requirements, List<Settings.Waiver> waivers,
-            boolean withConditions) {
-        List<List<GoalCell>> byColumn = columns.stream().map(column -> cells(column, requirements, waivers, withConditions)).toList();
+    private List<GoalCell> cells(List<GoalColumn> columns, Requirements requirements, List<Settings.Waiver> waivers, Depth depth) {
+        List<List<GoalCell>> byColumn = columns.stream().map(column -> cells(column, requirements, waivers, depth)).toList();
         return IntStream.range(0, byColumn.isEmpty() ? 0 : byColumn.getFirst().size()).boxed()
                 .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
     }
 
-    private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers, boolean withConditions) {
+    private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers, Depth depth) {
         FailureKind kind = column.kind();
-        ColumnConditions conditions =
-                new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits, waivers);
+        ColumnConditions conditions = new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits,
+                waivers, depth == Depth.EXPLANATIONS);
         ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance),
-                withConditions ? Optional.of(conditions) : Optional.empty(), waivers);
+                depth == Depth.MISSES ? Optional.empty() : Optional.of(conditions), waivers);
         Optional<GoalGap> common = missing.of(kind);
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {

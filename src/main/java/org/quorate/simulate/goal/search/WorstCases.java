@@ -51,8 +51,8 @@ final class WorstCases {
     record Threat(List<PossibleDependency> dependencies, boolean needsAll, Outage outage) {
     }
 
-    /// @param threats empty if the requirement holds whatever the answers are
-    record Result(List<Threat> threats, SearchExtent extent) {
+    /// @param misses the trials with the worst answers; none if the requirement holds whatever the answers are
+    record Result(Requirement requirement, List<GoalTrial> misses, SearchExtent extent) {
     }
 
     private record Origin(GoalFailure failure, Outage outage, List<PossibleDependency> dependencies) {
@@ -168,16 +168,30 @@ final class WorstCases {
                 extent = extent.min(evidence.extent());
             }
         }
+        return new Result(requirement, misses, misses.isEmpty() ? extent : SearchExtent.COMPLETE);
+    }
+
+    /// Returns the dependencies among which [#threats] chooses, without a simulation.
+    Stream<PossibleDependency> suspects(Result result) {
+        return result.misses().stream().map(GoalTrial::failure).distinct().flatMap(failure -> origin(failure).dependencies().stream());
+    }
+
+    /// Finds the facts that decide the misses, by further simulations. Each miss has at least one threat.
+    List<Threat> threats(Result result) {
         List<Threat> threats = new ArrayList<>();
         int explained = 0;
         // After a move, other facts can decide the same failure.
-        Set<GoalTrial> ordered = new LinkedHashSet<>(Shortcuts.firstOfEach(misses, GoalTrial::failure));
-        ordered.addAll(misses);
+        Set<GoalTrial> ordered = new LinkedHashSet<>(Shortcuts.firstOfEach(result.misses(), GoalTrial::failure));
+        ordered.addAll(result.misses());
         for (GoalTrial miss : ordered) {
-            Origin origin = Objects.requireNonNull(origins.get(miss.failure()));
-            threats.addAll(explained++ < MOST_EXPLAINED ? explain(miss, origin, requirement) : asBefore(origin, threats));
+            Origin origin = origin(miss.failure());
+            threats.addAll(explained++ < MOST_EXPLAINED ? explain(miss, origin, result.requirement()) : asBefore(origin, threats));
         }
-        return new Result(threats, threats.isEmpty() ? extent : SearchExtent.COMPLETE);
+        return threats;
+    }
+
+    private Origin origin(GoalFailure worstCase) {
+        return Objects.requireNonNull(origins.get(worstCase));
     }
 
     /// An answer that makes the result uncertain must not leave the goal met either.

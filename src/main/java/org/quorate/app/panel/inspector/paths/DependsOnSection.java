@@ -100,8 +100,8 @@ public final class DependsOnSection {
 
     private void showConditions() {
         List<Assumption> own = List.of();
-        if (subject.isPresent() && askedIn.isPresent() && goals.required().isPresent()) {
-            own = new ObjectConditions(goals.required().get(), askedIn.get()).of(subject.get());
+        if (subject.isPresent() && askedIn.isPresent() && goals.explained().isPresent()) {
+            own = new ObjectConditions(goals.explained().get(), askedIn.get()).of(subject.get());
         }
         conditions.setText("Goals:\n" + String.join("\n", AlikeConditions.sentences(own)));
         conditions.setVisible(!own.isEmpty());

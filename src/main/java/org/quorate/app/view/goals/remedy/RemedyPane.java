@@ -6,6 +6,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.VBox;
@@ -36,6 +39,7 @@ public final class RemedyPane extends VBox {
     private final VBox questions = new VBox();
     private final VBox card = new VBox();
     private final VBox details = new VBox(6);
+    private final BooleanProperty awaitsAdvice = new SimpleBooleanProperty();
     private Function<List<Assumption>, List<Node>> questionCards = _ -> List.of();
     private Optional<Design> searched = Optional.empty();
     private Optional<RunningTask> search = Optional.empty();
@@ -58,6 +62,11 @@ public final class RemedyPane extends VBox {
     /// @param cards creates the fields for the facts on which the plan depends
     public void askWith(Function<List<Assumption>, List<Node>> cards) {
         questionCards = cards;
+    }
+
+    /// Whether a search is running and has shown nothing yet.
+    public ObservableValue<Boolean> awaitsAdvice() {
+        return awaitsAdvice;
     }
 
     public void show(GoalMatrix matrix, GoalCell cell) {
@@ -85,6 +94,7 @@ public final class RemedyPane extends VBox {
     private void cancel() {
         search.ifPresent(RunningTask::cancel);
         search = Optional.empty();
+        awaitsAdvice.set(false);
     }
 
     private void start() {
@@ -95,6 +105,7 @@ public final class RemedyPane extends VBox {
         Advisor advisor = new Advisor(checker.apply(design), design, session.facts());
         advisor.keptPlan().ifPresentOrElse(this::showPlan, () -> {
             showStatus(Plan.EMPTY, "Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
+            awaitsAdvice.set(true);
             search = Optional.of(tasks.run("Searching for a way to meet the goals",
                     task -> advisor.forGoals(part -> report(part.worded(), task)).worded(), this::showPlan,
                     failure -> showStatus(Plan.EMPTY, "The search failed: " + failure.getMessage(), searchAgain()))
@@ -143,6 +154,7 @@ public final class RemedyPane extends VBox {
     }
 
     private void fill(Plan plan) {
+        awaitsAdvice.set(false);
         card.getStyleClass().setAll("goal-fix-card");
         if (!plan.advice().isEmpty() && !plan.isUnsafe()) {
             card.getStyleClass().add("found");

@@ -1,0 +1,101 @@
+package org.quorate.simulate.goal.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.analysis.Facts;
+import org.quorate.app.TestWindow;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
+import org.quorate.model.Settings;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.work.CountedWork;
+
+/// The explanation of conditions changes no verdict, and repeats no prediction.
+class EarlyVerdictsTest {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final CheckResult NO_FINDINGS = new CheckResult(List.of(), List.of(), List.of());
+
+    private final Design twoRooms = read("conditions/two-rooms");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"array-without-place", "array-without-ports", "qnetd-without-place", "link-without-port"})
+    void verdictsAreFinalWhicheverConditionIsAccepted(String name) {
+        Design design = withHardwareGoal(name);
+        Facts facts = Facts.of(design.topology());
+
+        assertThat(checkVerdicts(design, facts).isExplained()).isFalse();
+        for (Assumption condition : conditions(design, facts)) {
+            checkVerdicts(accepting(design, List.of(condition)), facts);
+        }
+    }
+
+    @Test
+    void acceptedConditionsAreIdentifiedAtOnce() {
+        Facts facts = Facts.of(twoRooms.topology());
+
+        GoalMatrix early = checkVerdicts(accepting(twoRooms, conditions(twoRooms, facts)), facts);
+
+        assertThat(early.isExplained()).isTrue();
+        assertThat(early.verdict()).contains(GoalVerdict.ACCEPTED);
+    }
+
+    @Test
+    void theExplanationMakesOnlyThePredictionsThatTheVerdictsLeftOut() {
+        Design design = withHardwareGoal("array-without-place");
+        Facts facts = Facts.of(design.topology());
+
+        long verdicts = CountedWork.of(() -> CHECKER.verdicts(design, facts, NO_FINDINGS)).predictions();
+        long explanation = CountedWork.of(() -> CHECKER.goals(design, facts, NO_FINDINGS)).predictions();
+        long atOnce = CountedWork.of(() -> CHECKER.goals(design, Facts.of(design.topology()), NO_FINDINGS)).predictions();
+
+        assertThat(explanation).isPositive().isEqualTo(atOnce - verdicts);
+    }
+
+    /// Returns the early matrix.
+    private static GoalMatrix checkVerdicts(Design design, Facts facts) {
+        CheckResult checked = CHECKER.check(design, facts);
+        GoalMatrix early = CHECKER.verdicts(design, facts, checked);
+        GoalMatrix explained = CHECKER.goals(design, facts, checked);
+
+        assertThat(explained.isExplained()).isTrue();
+        assertThat(verdicts(early)).isEqualTo(verdicts(explained));
+        assertThat(early.headline()).isEqualTo(explained.headline());
+        assertThat(early.isExplained()).isEqualTo(early.equals(explained));
+        return early;
+    }
+
+    private static List<?> verdicts(GoalMatrix matrix) {
+        return matrix.cells().stream().map(cell -> List.of(cell.verdict(), cell.isConditional(), cell.value(), cell.misses())).toList();
+    }
+
+    private static List<Assumption> conditions(Design design, Facts facts) {
+        return CHECKER.goals(design, facts).assumptions().stream().filter(Assumption::isCondition).toList();
+    }
+
+    private static Design accepting(Design design, List<Assumption> conditions) {
+        List<Settings.Waiver> waivers = conditions.stream().map(each -> each.acceptance("Checked on site", "", Optional.empty())).toList();
+        return design.withSettings(new Settings(waivers, design.settings().severities()));
+    }
+
+    private static Design withHardwareGoal(String name) {
+        ServiceGoal goal = new ServiceGoal(List.of(), List.of(FailureKind.SITE, FailureKind.RACK, FailureKind.NETWORK), Optional.empty());
+        return read("cases/conditions/" + name).withGoals(List.of(goal));
+    }
+
+    private static Design read(String name) {
+        return TestWindow.read(Path.of("src/test/resources", name + ".yaml"));
+    }
+}
