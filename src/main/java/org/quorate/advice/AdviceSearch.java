@@ -122,8 +122,12 @@ final class AdviceSearch {
         if (symptoms.isEmpty()) {
             return;
         }
-        List<Symptom> sample = Groups.of(symptoms, Symptom::simulation).stream().map(List::getFirst).limit(MOST_REPLAYED).toList();
+        List<Symptom> sample = sample(symptoms);
         enqueue(design, sample.getFirst(), sample.getFirst().explain(design.facts()), sample.subList(1, sample.size()));
+    }
+
+    private static List<Symptom> sample(List<Symptom> symptoms) {
+        return Groups.of(symptoms, Symptom::simulation).stream().map(List::getFirst).limit(MOST_REPLAYED).toList();
     }
 
     private void enqueue(ChangedDesign design, Symptom symptom, Diagnosis diagnosis, List<Symptom> later) {
@@ -229,7 +233,10 @@ final class AdviceSearch {
                 enqueue(changed, revealed);
             }
             case AdviceProof.Proved(Advice advice) when !advice.isUnsafe() && advice.promise().isCertain() -> {
-                return proof.withoutDoubt(changed, advice).or(() -> Optional.of(proof.withSpareTime(changed, advice)));
+                List<Symptom> known = Stream.concat(learned.stream(), sample(weakness.symptoms()).stream()).toList();
+                NeedlessChanges.Step lean = new NeedlessChanges(proof, known).removedFrom(new NeedlessChanges.Step(changed, advice));
+                return proof.withoutDoubt(lean.changed(), lean.advice())
+                        .or(() -> Optional.of(proof.withSpareTime(lean.changed(), lean.advice())));
             }
             case AdviceProof.Proved(Advice advice) -> {
                 Optional<Advice> certain = advice.isUnsafe() ? Optional.empty() : proof.withoutDoubt(changed, advice);

@@ -108,6 +108,15 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
                 Set.copyOf(allMoved)));
     }
 
+    /// Takes back an earlier change. That needs no consequences and no screening, because it restores what the owner had.
+    ChangedDesign withReversal(Edit reversal) {
+        Candidate candidate = new Candidate(reversal, Optional.empty(), Candidate.Effort.CONFIGURATION, List.of(), false);
+        Change change = new Change(_ -> List.of(candidate), false, List.of(candidate));
+        Design restored = reversal.apply(design);
+        return new ChangedDesign(Stream.concat(changes.stream(), Stream.of(change)).toList(), restored,
+                Facts.of(restored.topology(), Status.ifHealthy(facts.observed())), isUnsafe, moved);
+    }
+
     private List<ElementId> movedIn(Design changed) {
         List<ElementId> ids = new ArrayList<>();
         for (PhysicalElement object : design.topology().all(PhysicalElement.class).toList()) {

@@ -1,6 +1,7 @@
 package org.quorate.advice;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,26 +13,31 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingId;
+import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Groups;
 
 /// Ends a plan for the goals with steps for the errors that remain, so that the design then passes its check. Each step is safe.
 ///
-/// The automatic fixes come first. An error without one gets the cure of a failure that shows it.
+/// The automatic fixes come first. An error without one gets the cure of a failure that shows it. Last come the findings that
+/// keep a verdict unknown or leave a fence race, and that offer only choices: the plan takes the first one, as an assumed value.
 final class ClosingSteps {
 
     private static final int MOST_SEARCHES = 3;
+    private static final int MOST_CHOICES = 4;
     private static final int MOST_FAILURES = 8;
     private static final Set<StepSymptom.Kind> IMPACTS = Set.of(StepSymptom.Kind.NO_QUORUM, StepSymptom.Kind.UNFENCED);
 
@@ -63,6 +69,7 @@ final class ClosingSteps {
             if (current != fixed) {
                 automaticFixes().ifPresent(this::add);
             }
+            takeFirstChoices();
         }
         return new Plan(Planner.withoutPassingHarm(proposals, start, current), true);
     }
@@ -76,11 +83,36 @@ final class ClosingSteps {
         return ErrorAim.errorsIn(current).stream().filter(this::isOpen).toList();
     }
 
-    /// A warning counts as an error here if data is at risk.
+    /// A warning counts as an error here if data is at risk, or if it keeps a verdict unknown.
     private boolean isOpen(Finding finding) {
         boolean risksData = finding.severity() == Severity.WARNING
                 && checker.rules().page(finding.rule()).flatMap(RulePage::harm).equals(Optional.of(Harm.DATA_DAMAGED));
-        return (finding.severity() == Severity.ERROR || risksData) && !declined.contains(finding.id());
+        return (finding.severity() == Severity.ERROR || risksData || isDoubt(finding)) && !declined.contains(finding.id());
+    }
+
+    private boolean isDoubt(Finding finding) {
+        return current.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.finding().stream())
+                .anyMatch(doubt -> doubt.id().equals(finding.id()));
+    }
+
+    /// A verdict names only one finding, so each step can reveal another.
+    private void takeFirstChoices() {
+        Set<FindingId> tried = new HashSet<>(declined);
+        for (int i = 0; i < MOST_CHOICES; i++) {
+            Optional<Finding> next = current.findings().stream().filter(each -> !each.fixes().isEmpty() && !tried.contains(each.id()))
+                    .filter(each -> isDoubt(each) || each.has(Trait.FENCE_RACE)).findFirst();
+            if (next.isEmpty()) {
+                return;
+            }
+            tried.add(next.get().id());
+            firstChoice(next.get()).ifPresent(this::add);
+        }
+    }
+
+    private Optional<Advice> firstChoice(Finding finding) {
+        Fix fix = finding.fixes().getFirst();
+        List<Assumed> choice = fix.choice() ? List.of(new Assumed("choice for " + finding.rule(), fix.label())) : List.of();
+        return safeStep(List.of(finding), fix.label(), fix.edit().assuming(choice)).filter(step -> step.promise().isCertain());
     }
 
     private Optional<Advice> automaticFixes() {
@@ -90,7 +122,11 @@ final class ClosingSteps {
         }
         List<Finding> errors = applied.stream().map(Correction::finding).toList();
         Edit edit = applied.stream().map(each -> each.fix().edit()).reduce(Edit::then).orElseThrow();
-        Candidate fixes = new Candidate(Edit.of("Apply the automatic fixes", edit::apply).assuming(edit.assumed()), Optional.empty(),
+        return safeStep(errors, "Apply the automatic fixes", edit);
+    }
+
+    private Optional<Advice> safeStep(List<Finding> errors, String label, Edit edit) {
+        Candidate fixes = new Candidate(Edit.of(label, edit::apply).assuming(edit.assumed()), Optional.empty(),
                 Candidate.Effort.CONFIGURATION, List.of(), false);
         Cure cure = _ -> List.of(fixes);
         Aim aim = new ErrorAim(errors, new ScenarioAim(List.of(), IMPACTS));

@@ -3,10 +3,9 @@ package org.quorate.advice;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.quorate.finding.Finding;
-import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.text.Names;
 
@@ -32,11 +31,14 @@ record ErrorAim(List<Finding> errors, ScenarioAim failures) implements Aim {
     /// The promise is certain only if all the errors are gone.
     @Override
     public Promise promise(Weakness weakness, CheckedDesign before, CheckedDesign after) {
-        List<FindingId> left = errorsIn(after).stream().map(Finding::id).toList();
-        boolean areFixed = errors.stream().map(Finding::id).noneMatch(left::contains);
+        boolean areFixed = errors.stream().noneMatch(error -> remains(error, after));
         String fixed = "This fixes %s.".formatted(Names.listed(errors.stream().map(Finding::rule).distinct().toList()));
-        List<String> sentences = Stream.concat(Stream.of(fixed), GoalAim.removedDoubts(before, after).stream()).toList();
-        return new Promise(String.join(" ", sentences), List.of(), List.of(), areFixed, Optional.empty());
+        List<GoalCell> met = GoalAim.removedDoubts(before, after);
+        return new Promise(fixed, met, List.of(), GoalAim.conditions(met), areFixed, Optional.empty());
+    }
+
+    private static boolean remains(Finding error, CheckedDesign after) {
+        return after.findings().stream().anyMatch(each -> each.id().equals(error.id()) && each.severity() == error.severity());
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -56,6 +57,10 @@ final class GoalAim implements Aim {
                 : cause.misses().stream().mapToInt(miss -> WIDEST_FIRST.indexOf(miss.kind())).min().orElseThrow();
     }
 
+    private static int rank(GoalMiss miss) {
+        return miss.trial().failure().events().isEmpty() ? -1 : WIDEST_FIRST.indexOf(miss.kind());
+    }
+
     /// Only a design without symptoms needs its conditions, and the rules that cannot change a verdict.
     @Override
     public List<Symptom> symptoms(Weakness weakness, CheckedDesign before, CheckedDesign after) {
@@ -66,7 +71,9 @@ final class GoalAim implements Aim {
             change.now().openMisses().stream().filter(miss -> wanted.contains(GoalSymptom.key(service, miss))).forEach(open::add);
             open.addAll(change.addedMisses());
         }
-        return open.stream().<Symptom>map(GoalSymptom::new).toList();
+        // A service that does not even start hides all its other weaknesses. They get the order of the steps of a plan.
+        boolean hidesOthers = weakness.misses().stream().anyMatch(miss -> miss.trial().failure().events().isEmpty());
+        return open.stream().sorted(Comparator.comparingInt(miss -> hidesOthers ? rank(miss) : 0)).<Symptom>map(GoalSymptom::new).toList();
     }
 
     private static List<CellChange> changes(CheckedDesign before, CheckedDesign after) {
@@ -81,23 +88,26 @@ final class GoalAim implements Aim {
         List<GoalCell> unknown = cured.stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).toList();
         List<String> sentences = new ArrayList<>();
         if (met.isEmpty()) {
-            List<String> failures = weakness.misses().stream().map(miss -> miss.trial().failure().label()).distinct().toList();
-            sentences.add("The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
+            List<String> failures = weakness.misses().stream().map(miss -> miss.trial().failure())
+                    .filter(failure -> !failure.events().isEmpty()).map(GoalFailure::label).distinct().toList();
+            sentences.add(failures.isEmpty() ? "The goal is no longer missed while nothing fails."
+                    : "The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
         }
         sentences.addAll(new Premises(after.facts()).of(after.goals(), met));
         remoteSbd(after.facts()).filter(_ -> !met.isEmpty()).ifPresent(sentences::add);
-        unknown.stream().flatMap(cell -> cell.gap().stream()).limit(1)
-                .forEach(gap -> sentences.add("The verdict is then unknown. " + gap.text()));
-        List<Assumption> conditions =
-                met.stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen).distinct().toList();
-        return new Promise(String.join(" ", sentences), met, conditions, unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
+        return new Promise(String.join(" ", sentences), met, unknown, conditions(met),
+                unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
                 met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
     }
 
-    /// Returns sentences on the goals whose verdict was unknown, and that are met afterwards.
-    static List<String> removedDoubts(CheckedDesign before, CheckedDesign after) {
-        return metGoals(changes(before, after).stream().filter(change -> change.old().filter(old -> !old.isPromised()).isPresent())
-                .map(CellChange::now).filter(cell -> cell.isPromised() && !cell.isConditional()).distinct().toList());
+    static List<Assumption> conditions(List<GoalCell> met) {
+        return met.stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen).distinct().toList();
+    }
+
+    /// Returns the cells whose verdict was unknown, and that are met afterwards, possibly on conditions.
+    static List<GoalCell> removedDoubts(CheckedDesign before, CheckedDesign after) {
+        return changes(before, after).stream().filter(change -> change.old().filter(old -> !old.isPromised()).isPresent())
+                .map(CellChange::now).filter(GoalCell::isPromised).distinct().toList();
     }
 
     private static Optional<String> remoteSbd(Facts facts) {
@@ -121,7 +131,8 @@ final class GoalAim implements Aim {
         List<List<GoalCell>> byGoal = Groups.of(met, GoalAim::goal);
         List<String> sentences = new ArrayList<>();
         for (List<List<GoalCell>> sameServices : Groups.of(byGoal, GoalAim::services)) {
-            List<String> goals = sameServices.stream().map(cells -> goal(cells.getFirst())).toList();
+            List<GoalCell> examples = sameServices.stream().map(List::getFirst).toList();
+            List<String> goals = Groups.of(examples, GoalAim::limits).stream().map(GoalAim::goals).toList();
             boolean hasRisks = sameServices.stream().flatMap(List::stream).anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED));
             sentences.add("%s can %s%s.".formatted(services(sameServices.getFirst()), Names.listed(goals),
                     hasRisks ? ", apart from accepted risks" : ""));
@@ -131,6 +142,15 @@ final class GoalAim implements Aim {
 
     private static String goal(GoalCell cell) {
         return cell.requirement().orElseThrow().text(cell.kind());
+    }
+
+    /// Returns equal values for goals that differ only in their kind of failure.
+    private static String limits(GoalCell cell) {
+        return cell.requirement().orElseThrow().text(FailureKind.HOST);
+    }
+
+    private static String goals(List<GoalCell> sameLimits) {
+        return sameLimits.getFirst().requirement().orElseThrow().text(sameLimits.stream().map(GoalCell::kind).toList());
     }
 
     private static String services(List<GoalCell> cells) {

@@ -8,13 +8,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.hardware.HardwareKind;
+import org.quorate.diff.instructions.StorageKind;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.NvSet;
 import org.quorate.model.PhysicalElement;
-import org.quorate.model.PlaceTree;
 import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
@@ -68,9 +68,9 @@ final class NeededHardware {
         Stream.of(HardwareKind.SITE, HardwareKind.RACK).forEach(kind -> add(list, kind));
         add(list, added(HardwareKind.HOST), "server", "servers");
         add(list, HardwareKind.QNETD_HOST);
-        long localDisks = added(NeededHardware::localDisks);
-        add(list, added(HardwareKind.ARRAY) - localDisks, "storage array", "storage arrays");
-        add(list, localDisks, "local disk", "local disks");
+        add(list, added(StorageKind.ARRAY), "storage array", "storage arrays");
+        add(list, added(StorageKind.SBD_TARGET), "small iSCSI target for SBD", "small iSCSI targets for SBD");
+        add(list, added(StorageKind.LOCAL_DISK), "local disk", "local disks");
         Stream.of(HardwareKind.SWITCH, HardwareKind.SITE_LINK, HardwareKind.GATEWAY, HardwareKind.POWER_FEED, HardwareKind.PDU)
                 .forEach(kind -> add(list, kind));
         // Equipment has a power supply even if the design shows none.
@@ -102,6 +102,11 @@ final class NeededHardware {
         return added(kind::count);
     }
 
+    private long added(StorageKind kind) {
+        return after.all(SharedStorage.class).filter(each -> before.find(each.id()).isEmpty() && StorageKind.of(each, after) == kind)
+                .count();
+    }
+
     private long added(ToLongFunction<Topology> count) {
         return Math.max(0, count.applyAsLong(after) - count.applyAsLong(before));
     }
@@ -113,10 +118,6 @@ final class NeededHardware {
             total += Math.max(0, parts.applyAsLong(after.find(old.id(), type).orElse(old)) - parts.applyAsLong(old));
         }
         return total;
-    }
-
-    private static long localDisks(Topology topology) {
-        return topology.all(SharedStorage.class).filter(PlaceTree.of(topology)::isInMachine).count();
     }
 
     private static long cables(Topology topology) {

@@ -10,10 +10,11 @@ import org.quorate.simulate.goal.GoalMiss;
 ///
 /// @param remarks    sentences on anything but the goals that are met
 /// @param metGoals   the cells that were missed, and are then met, possibly on conditions
-/// @param conditions the missing facts on which that depends
+/// @param unknown    the cells that were missed, and whose verdict is then unknown
+/// @param conditions the missing facts on which the met goals depend
 /// @param isCertain  false if the change leaves a verdict unknown, for a reason that the design did not have before
 /// @param tightest   the recovery with the least time to spare, if that is little
-public record Promise(String remarks, List<GoalCell> metGoals, List<Assumption> conditions, boolean isCertain,
+public record Promise(String remarks, List<GoalCell> metGoals, List<GoalCell> unknown, List<Assumption> conditions, boolean isCertain,
         Optional<Recovery> tightest) {
 
     /// A recovery that stays within its time limit.
@@ -22,13 +23,22 @@ public record Promise(String remarks, List<GoalCell> metGoals, List<Assumption> 
     public record Recovery(GoalMiss trial, long secondsLeft) {}
 
     public String text() {
-        return text(List.of(this));
+        return text(List.of(this), unknown);
     }
 
     /// Words the results of several pieces of advice together, with each goal once.
-    static String text(List<Promise> promises) {
+    ///
+    /// @param finished the cells at the end of the plan, whose later steps can make a verdict certain
+    static String text(List<Promise> promises, List<GoalCell> finished) {
         List<String> sentences = GoalAim.metGoals(promises.stream().flatMap(each -> each.metGoals.stream()).toList());
         promises.stream().map(Promise::remarks).filter(remarks -> !remarks.isEmpty()).distinct().forEach(sentences::add);
+        finished.stream().filter(cell -> !cell.isPromised() && promises.stream().anyMatch(each -> each.leavesUnknown(cell)))
+                .flatMap(cell -> cell.gap().stream()).findFirst()
+                .ifPresent(gap -> sentences.add("The verdict is then unknown. " + gap.text()));
         return String.join(" ", sentences);
+    }
+
+    private boolean leavesUnknown(GoalCell later) {
+        return unknown.stream().anyMatch(cell -> cell.kind() == later.kind() && cell.service().name().equals(later.service().name()));
     }
 }

@@ -30,7 +30,7 @@ record StepText(FinalEdit edit, Part part) {
             lines.add(new Line(Role.CHANGE, instruction + (unsafe.contains(instruction) ? FinalEdit.UNSAFE_MARK : "") + "."));
         }
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
-        detail("Result", Stream.of(Promise.text(part.advice().stream().map(Advice::promise).toList())), lines);
+        detail("Result", Stream.of(result()), lines);
         List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
                 lines);
@@ -40,6 +40,12 @@ record StepText(FinalEdit edit, Part part) {
         part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         return lines;
+    }
+
+    private String result() {
+        List<Promise> promises = part.advice().stream().map(Advice::promise).toList();
+        boolean isKnown = promises.stream().allMatch(promise -> promise.unknown().isEmpty());
+        return Promise.text(promises, isKnown ? List.of() : edit.finished().goals().cells());
     }
 
     static boolean isAboutObjectOf(CheckedDesign design, Assumption condition) {

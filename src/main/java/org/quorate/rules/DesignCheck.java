@@ -69,6 +69,11 @@ public final class DesignCheck implements CheckedDesign {
     }
 
     @Override
+    public List<Finding> findingsOf(String rule) {
+        return checker.check(design, facts, rule::equals).findings();
+    }
+
+    @Override
     public List<Finding> allFindings() {
         return Stream.concat(findings().stream(), result.get().muted().stream().map(CheckResult.Muted::finding)).toList();
     }

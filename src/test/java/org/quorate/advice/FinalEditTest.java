@@ -43,7 +43,7 @@ class FinalEditTest {
     private Design step(Design result, Assumed... assumed) {
         CheckedDesign before = steps.isEmpty() ? start : steps.getLast().after();
         steps.add(new Advice(weakness, List.of(), Edit.of("Change", _ -> result).assuming(List.of(assumed)), Optional.empty(),
-                new Promise("It works.", List.of(), List.of(), true, Optional.empty()),
+                new Promise("It works.", List.of(), List.of(), List.of(), true, Optional.empty()),
                 new AdvicePrice(List.of(), List.of(), List.of("Do the work of step %d.".formatted(steps.size() + 1)), List.of(),
                         Optional.empty()),
                 before, before.after(result)));

@@ -50,6 +50,7 @@ class FirstDraftLawTest {
         Design design = draft.design();
         Plan plan = Advise.goals(design);
         assertDescribesFinalEdit(plan);
+        assertAppliesProvedDesign(plan, design);
         Design edited = plan.edit().map(edit -> edit.apply(design)).orElse(design);
         Design saved = DesignText.parse("saved", DesignText.print(edited, Comments.NONE)).design();
         List<String> faults = new ArrayList<>(faults(saved));
@@ -63,6 +64,21 @@ class FirstDraftLawTest {
         }
         List<String> steps = plan.proposals().stream().map(Proposal::text).toList();
         return faults.isEmpty() ? Optional.empty() : Optional.of(faults + "\n  " + String.join("\n  ", steps));
+    }
+
+    /// The command applies a plan step by step, and the window applies it at once.
+    static void assertAppliesProvedDesign(Plan plan, Design draft) {
+        Design applied = draft;
+        for (Advice step : plan.advice()) {
+            applied = step.cure().apply(applied);
+            assertThat(printed(applied)).as("after %s", step.changes()).isEqualTo(printed(step.after().design()));
+        }
+        Design atOnce = plan.edit().map(edit -> edit.apply(draft)).orElse(draft);
+        assertThat(printed(atOnce)).isEqualTo(printed(plan.withOpenWork(applied)));
+    }
+
+    private static String printed(Design design) {
+        return DesignText.print(design, Comments.NONE);
     }
 
     private static void assertDescribesFinalEdit(Plan plan) {

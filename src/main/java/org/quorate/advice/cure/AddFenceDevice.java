@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
@@ -16,7 +17,6 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.FencingBuilder;
-import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -29,7 +29,9 @@ final class AddFenceDevice implements Cure {
     public List<Candidate> against(Trouble trouble) {
         List<Node> nodes = trouble.facts().fencing().isEnabled() ? trouble.unfenced().stream().filter(node -> FencingBuilder.hasRoom(trouble.facts(), node)).toList() : List.of();
         List<Node> controlled = nodes.stream().filter(node -> lacks(FenceAgent.CONTROLLER, node, trouble) && host(node, trouble).filter(host -> isReady(host, trouble)).isPresent()).toList();
-        List<Node> fed = nodes.stream().filter(node -> lacks(FenceAgent.OUTLET, node, trouble) && host(node, trouble).filter(host -> areReady(host.supplies(), trouble)).isPresent()).toList();
+        // The device of a PDU serves all its outlets, so the peers get the same level.
+        List<Node> withOutlets = trouble.facts().nodes().all().stream().filter(node -> canUseOutlets(node, trouble)).toList();
+        List<Node> fed = nodes.stream().anyMatch(withOutlets::contains) ? withOutlets : List.of();
         return Stream.of(adding("the %s of %s (fence_ipmilan)".formatted(Count.form(controlled.size(), "BMC", "BMCs"), Names.listed(hosts(controlled, trouble).map(Host::name).toList(), 3)),
                         controlled, design -> withBmcs(design, controlled, trouble)),
                 adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed,
@@ -38,10 +40,15 @@ final class AddFenceDevice implements Cure {
     }
 
     /// Fences the nodes without any fencing through their BMCs, so that a slower method is not their first level.
-    static Optional<Edit> forUncovered(List<Node> nodes, Trouble trouble) {
+    static Edit forUncovered(List<Node> nodes, Trouble trouble) {
         List<Node> uncovered = nodes.stream().filter(node -> !trouble.facts().fencing().isCovered(node))
                 .filter(node -> host(node, trouble).flatMap(Host::controller).flatMap(ManagementController::address).isPresent()).toList();
-        return uncovered.isEmpty() ? Optional.empty() : Optional.of(Edit.of("", design -> withBmcs(design, uncovered, trouble)));
+        return Edit.of("", design -> uncovered.isEmpty() ? design : withBmcs(design, uncovered, trouble));
+    }
+
+    private static boolean canUseOutlets(Node node, Trouble trouble) {
+        return FencingBuilder.hasRoom(trouble.facts(), node) && lacks(FenceAgent.OUTLET, node, trouble)
+                && host(node, trouble).filter(host -> areReady(host.supplies(), trouble)).isPresent();
     }
 
     private static boolean lacks(FenceAgent agent, Node node, Trouble trouble) {

@@ -102,7 +102,6 @@ final class FenceBySbdDisk implements StandardDesign {
     private static Candidate candidate(Trouble trouble, EditSequence edits, List<ElementId> storages) {
         boolean needsRemoteNodes = trouble.unfenced().stream().anyMatch(node -> node.kind() == Node.Kind.REMOTE);
         List<Node> nodes = SbdDisks.nodes(trouble.facts(), needsRemoteNodes);
-        AddFenceDevice.forUncovered(nodes, trouble).ifPresent(edits::apply);
         new SbdDisks(trouble, edits).setUp(storages, nodes);
         List<String> names = storages.stream().map(id -> edits.topology().find(id).orElseThrow().name()).toList();
         String label = "Fence %s through %s on %s".formatted(Ranges.of(nodes.stream().map(Node::name).toList()),

@@ -3,13 +3,13 @@ package org.quorate.advice.cure;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.FencingBuilder;
-import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.text.Names;
 
 /// Nodes that cannot be fenced get a watchdog, which needs neither power nor network from elsewhere.
@@ -36,8 +36,11 @@ final class FenceByWatchdog implements Cure {
         return facts.topology().find(node.machine(), VirtualMachine.class).isPresent();
     }
 
-    static Edit edit(String label, List<Node> nodes) {
-        return Edit.of(label, design -> new FencingBuilder(design).addWatchdog(nodes).build());
+    /// The watchdog is the last level, behind the BMCs.
+    static Edit edit(String label, List<Node> nodes, Trouble trouble) {
+        List<Node> watched = Stream.concat(trouble.facts().nodes().clusterNodes().stream(), nodes.stream()).distinct().toList();
+        Edit bmcs = AddFenceDevice.forUncovered(watched, trouble);
+        return Edit.of(label, design -> new FencingBuilder(bmcs.apply(design)).addWatchdog(nodes).build());
     }
 
     private static Candidate candidate(List<Node> nodes, Trouble trouble) {
@@ -45,7 +48,7 @@ final class FenceByWatchdog implements Cure {
         Optional<ElementId> shown = nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element()));
         // For nodes in VMs, a disk on an existing array comes first.
         Effort effort = nodes.stream().anyMatch(node -> isVirtual(facts, node)) ? Effort.MACHINE : Effort.EQUIPMENT;
-        return new Candidate(edit(label(nodes, trouble), nodes), shown, effort).asTotal();
+        return new Candidate(edit(label(nodes, trouble), nodes, trouble), shown, effort).asTotal();
     }
 
     /// Includes the nodes of earlier candidates.

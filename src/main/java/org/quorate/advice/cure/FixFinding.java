@@ -40,13 +40,20 @@ record FixFinding(boolean includesChoices) implements Cure {
                         .sorted(Comparator.comparing(finding -> !isRelated.test(finding))).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (Finding finding : findings) {
-            for (Fix fix : finding.fixes()) {
-                if (candidates.size() < MOST_FIXES && (includesChoices || !fix.choice())) {
-                    candidate(trouble, finding, fix).ifPresent(candidates::add);
-                }
+            if (candidates.size() == MOST_FIXES || finding.fixes().stream().noneMatch(this::isOffered)) {
+                continue;
+            }
+            // An earlier change may have removed the finding. Its fix would then add the same thing again.
+            for (Finding open : trouble.current(finding).stream().toList()) {
+                open.fixes().stream().filter(this::isOffered).flatMap(fix -> candidate(trouble, open, fix).stream())
+                        .limit(MOST_FIXES - candidates.size()).forEachOrdered(candidates::add);
             }
         }
         return candidates;
+    }
+
+    private boolean isOffered(Fix fix) {
+        return includesChoices || !fix.choice();
     }
 
     private static Set<ElementId> involved(Trouble trouble) {

@@ -53,6 +53,7 @@ final class LocalData {
         PlaceTree places = PlaceTree.of(trouble.topology());
         boolean needsDevices = volumes.stream().anyMatch(volume -> volume.lun().isPresent());
         return trouble.topology().all(SharedStorage.class).filter(each -> !places.isInMachine(each) && !isLost(each, trouble))
+                .filter(each -> !MirrorStorage.isSbdTarget(each, trouble))
                 .filter(each -> !needsDevices || !each.protocol().orElse("").matches("(?i)(nfs|smb|cifs).*")).toList();
     }
 

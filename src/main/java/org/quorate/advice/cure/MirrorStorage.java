@@ -46,7 +46,7 @@ final class MirrorStorage implements Cure {
     }
 
     /// Whether an array exists only for its SBD disk: this advice has added it for that, or its site has no cluster nodes.
-    private static boolean isSbdTarget(SharedStorage array, Trouble trouble) {
+    static boolean isSbdTarget(SharedStorage array, Trouble trouble) {
         Places places = new Places(trouble);
         boolean isNew = trouble.unchanged().design().topology().find(array.id()).isEmpty();
         boolean isApart = places.site(array.place()).filter(site -> !places.clusterSites().contains(site)).isPresent();
@@ -84,7 +84,7 @@ final class MirrorStorage implements Cure {
         String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
         return new Candidate(edit, Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
                 ? "Set up synchronous replication with automatic failover, for example with DRBD."
-                : "Set up the mirror on the arrays" + witnessSite + ".");
+                : "Set up the mirror on the arrays%s. It must be synchronous and fail over automatically.".formatted(witnessSite));
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.Part;
@@ -19,6 +18,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
 /// Moves a switch, storage or server from a failed rack to another one in its site, or an unmanaged VM to another host.
+/// Storage inside a machine is a part of that machine, and stays there.
 final class MoveDependency implements Cure {
 
     private static final int MOST_OBJECTS = 3;
@@ -41,9 +41,8 @@ final class MoveDependency implements Cure {
     private static List<Candidate> moves(Element element, Trouble trouble) {
         return switch (element) {
             case VirtualMachine vm when !trouble.works(vm.host()) && !isManaged(vm, trouble) ->
-                    toOtherHost(vm, vm.host(), trouble, vm::withHost);
-            case SharedStorage served when PlaceTree.of(trouble.topology()).isInMachine(served) ->
-                    trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
+                    toOtherHost(vm, trouble);
+            case SharedStorage local when PlaceTree.of(trouble.topology()).isInMachine(local) -> List.of();
             case Equipment equipment when !trouble.works(equipment.place()) && nodesOn(equipment, trouble) == 0 ->
                     new Places(trouble).otherPlaces(equipment).stream()
                             .filter(place -> new Places(trouble).isSameSite(Optional.of(place), equipment.place()))
@@ -68,16 +67,15 @@ final class MoveDependency implements Cure {
     }
 
     /// Tries the working host with the fewest nodes, and a new host beside the failed one.
-    private static List<Candidate> toOtherHost(Element guest, Optional<ElementId> failed, Trouble trouble,
-            Function<Optional<ElementId>, Element> placed) {
+    private static List<Candidate> toOtherHost(VirtualMachine guest, Trouble trouble) {
         List<Candidate> candidates = new ArrayList<>();
         trouble.topology().all(Host.class).filter(host -> trouble.outage().works(host.id()))
                 .min(Comparator.comparingLong(host -> nodesOn(host, trouble))).ifPresent(host -> candidates
-                        .add(moving(guest, host.name(), Edit.put("", placed.apply(Optional.of(host.id()))), Effort.CONFIGURATION)));
-        trouble.topology().find(failed, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
+                        .add(moving(guest, host.name(), Edit.put("", guest.withHost(Optional.of(host.id()))), Effort.CONFIGURATION)));
+        trouble.topology().find(guest.host(), Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
             EditSequence edits = new EditSequence(trouble);
             Host host = edits.addHost(guest.name() + "-host", old);
-            edits.apply(Edit.put("", placed.apply(Optional.of(host.id()))));
+            edits.apply(Edit.put("", guest.withHost(Optional.of(host.id()))));
             candidates.add(moving(guest, "a separate host", edits.edit(""), Effort.MACHINE));
         });
         return candidates;

@@ -84,8 +84,9 @@ final class SbdDisks {
         return array.orElseGet(() -> new SbdTarget(edits).add(rack.or(() -> Optional.of(site))));
     }
 
-    /// Sets up one disk on each storage.
+    /// Sets up one disk on each storage, behind the BMCs.
     void setUp(List<ElementId> storages, List<Node> nodes) {
+        edits.apply(AddFenceDevice.forUncovered(nodes, trouble));
         List<String> paths = new ArrayList<>();
         for (ElementId storage : storages) {
             paths.add(provideDisk(array(storage)));

@@ -1,5 +1,6 @@
 package org.quorate.advice.cure;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.PortSwitches;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Verdict;
+import org.quorate.compose.cabling.FreeAddresses;
 import org.quorate.compose.cabling.StorageCables;
 import org.quorate.compose.drop.Linking;
 import org.quorate.compose.drop.PaletteDrop;
@@ -43,13 +45,26 @@ record SbdTarget(EditSequence edits) {
         network.ifPresent(each -> provideSwitch(each, place));
         SharedStorage cabled = StorageCables.addedTo(target, edits.draft().design());
         boolean isCabled = !cabled.ports().isEmpty() && cabled.ports().stream().allMatch(port -> edits.isInSite(port.through(), place));
-        List<Assumed> addresses = cabled.ports().stream().filter(_ -> isCabled).flatMap(port -> port.fixedAddress().stream())
-                .map(address -> new Assumed("address of " + name, address)).toList();
-        edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))).assuming(
-                addresses));
+        edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))));
         network.filter(_ -> !isCabled).ifPresent(each -> connect(id, each.id(), REDUNDANT));
+        address(edits.topology().find(id, SharedStorage.class).orElseThrow());
         edits.power(id, place);
         return id;
+    }
+
+    /// Gives a target without an address a free one, if the hosts on its network have fixed addresses. Its other ports join a bond.
+    private void address(SharedStorage target) {
+        List<Port> ports = new ArrayList<>(target.ports());
+        if (!ports.isEmpty() && ports.stream().allMatch(port -> port.address().isEmpty())) {
+            Port first = ports.getFirst();
+            List<Port> model = edits.topology().all(Host.class).flatMap(host -> Ports.on(host, first.network()).stream())
+                    .filter(port -> port.fixedAddress().isPresent()).limit(1).toList();
+            FreeAddresses.like(model, edits.topology())
+                    .forEach(free -> ports.set(0, new Port(first.network(), first.through(), free.address())));
+        }
+        List<Assumed> addresses = ports.stream().flatMap(port -> port.fixedAddress().stream())
+                .map(address -> new Assumed("address of " + target.name(), address)).toList();
+        edits.apply(Edit.put("", target.withPorts(ports)).assuming(addresses));
     }
 
     /// Gives a host the ports that it lacks on the storage networks of an array.

@@ -9,7 +9,6 @@ import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
-import org.quorate.text.Ranges;
 
 /// Spreads a cluster that is in one rack over three racks, and its remote nodes over the same ones.
 final class SpreadOverRacks implements StandardDesign {
@@ -53,16 +52,13 @@ final class SpreadOverRacks implements StandardDesign {
         while (racks.size() < RACKS) {
             racks.add(edits.drop(PaletteItem.RACK, failed.site()));
         }
-        List<String> moved = new ArrayList<>();
         for (List<Host> hosts : hostsByKind) {
             for (int i = 0; i < hosts.size(); i++) {
                 if (i % RACKS != 0) {
                     edits.move(hosts.get(i), racks.get(i % RACKS));
-                    moved.add(hosts.get(i).name());
                 }
             }
         }
-        return new Candidate(edits.edit("Spread the nodes over three racks"), Optional.of(failed.id()), Effort.MACHINE)
-                .needing("Move %s one at a time. Put each node into standby, and shut it down for the move.".formatted(Ranges.of(moved)));
+        return new Candidate(edits.edit("Spread the nodes over three racks"), Optional.of(failed.id()), Effort.MACHINE);
     }
 }

@@ -1,6 +1,8 @@
 package org.quorate.advice.cure;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,6 +14,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.compose.Draft;
+import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -40,6 +43,7 @@ public final class Trouble {
     private final Outage outage;
     private final Lazy<List<CutFlow>> cutFlows = new Lazy<>(this::findCutFlows);
     private final Lazy<Optional<PowerLoss>> powerLoss = new Lazy<>(() -> PowerLoss.in(this));
+    private final Map<String, List<Finding>> findingsByRule = new HashMap<>();
 
     /// @param unchanged the design for which advice is sought
     /// @param design    the same after the changes so far
@@ -62,6 +66,15 @@ public final class Trouble {
 
     CheckedDesign unchanged() {
         return unchanged;
+    }
+
+    /// Returns a finding of the unchanged design as it is after the changes so far; empty if they have removed it.
+    Optional<Finding> current(Finding old) {
+        if (facts() == unchanged.facts()) {
+            return Optional.of(old);
+        }
+        return findingsByRule.computeIfAbsent(old.rule(), rule -> unchanged.after(design, facts()).findingsOf(rule)).stream()
+                .filter(finding -> finding.id().equals(old.id())).findFirst();
     }
 
     Design design() {

@@ -42,7 +42,7 @@ final class TwoRooms implements StandardDesign {
         Facts facts = site.edits.draft().facts();
         List<Node> nodes = facts.nodes().clusterNodes();
         if (FenceByWatchdog.suffices(facts, nodes)) {
-            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes), List.of());
+            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes, trouble), List.of());
         }
         return site.changes.size() > 1 ? Optional.of(site.candidate()) : Optional.empty();
     }

@@ -51,6 +51,10 @@ public final class SbdDiskFencing {
 
     private static Design setUp(Design design, List<String> disks, List<Node> nodes) {
         FencingSetup setup = FencingSetup.of(design, Facts.of(design.topology())).forNodes(nodes).with(FencingSetup.Consent.OVERRIDE);
+        // Without any fence device, a setup proposes a first level. It would stay empty.
+        if (design.topology().fenceDevices().findAny().isEmpty() && sbdLevel(setup).isEmpty() && !setup.levels().isEmpty()) {
+            setup = setup.removing(0);
+        }
         if (sbdLevel(setup).isEmpty()) {
             setup = setup.adding(FencingMethod.SBD_DISK);
         }

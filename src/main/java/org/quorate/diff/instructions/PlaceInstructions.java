@@ -134,7 +134,7 @@ record PlaceInstructions(Delta delta) {
         return switch (equipment) {
             case Host _ -> "server";
             case Switch _ -> "switch";
-            case SharedStorage storage -> PlaceTree.of(delta.after()).isInMachine(storage) ? "local disk" : "array";
+            case SharedStorage storage -> StorageKind.of(storage, delta.after()).noun();
         };
     }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
@@ -28,8 +30,16 @@ record SbdInstructions(Delta delta) {
         add(work, users, "Give %s a path to " + Count.form(disks.size(), "the SBD disk", "each SBD disk"));
         if (hasNewDisks) {
             work.add(Instruction.ofCluster("Restart the whole cluster, because sbd reads its disks only when it starts"));
+            unmonitoredDevice().filter(_ -> disks.size() > 1).ifPresent(device -> work.add(Instruction.ofCluster(
+                    "Watch the log of sbd for lost disks. %s has no monitor, because one lost disk would fail it".formatted(device))));
         }
         return work;
+    }
+
+    private Optional<String> unmonitoredDevice() {
+        return delta.later().fencing().devices().stream().filter(device -> device.agent() == FenceAgent.SBD)
+                .filter(device -> device.primitive().operationSet().list().stream().noneMatch(each -> each.name().equals("monitor")))
+                .map(FenceDevice::name).findFirst();
     }
 
     private List<Instruction> ofNodes() {

@@ -21,7 +21,10 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.Score;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
@@ -108,7 +111,22 @@ final class Res55ServedTogether implements Rule {
         return Problem.of(text.formatted(offer.name(), whole.name()), offer.id(), whole.id())
                 .withCase(!(whole instanceof Clone cloned) ? "primitive" : cloned.isPromotable() ? "promotable" : "clone")
                 .because((facts.agent(offer).is(AgentTrait.LOCAL_MOUNT) ? "%s may start on a node without its data."
-                        : "Clients may not reach %s, because the address can run on another node.").formatted(whole.name()));
+                        : "Clients may not reach %s, because the address can run on another node.").formatted(whole.name()))
+                .choice(joining(facts, offer, whole));
+    }
+
+    /// Only the owner knows whether the two belong together.
+    private static Edit joining(Facts facts, Primitive offer, Resource service) {
+        String offered = facts.resources().outermost(offer).name();
+        if (facts.agent(offer).is(AgentTrait.LOCAL_MOUNT)) {
+            return colocating(service.name(), offered).and(ResourceRemedy.startAfter(service.name(), offered));
+        }
+        return service instanceof Clone clone && clone.isPromotable() ? ResourceRemedy.runBesidePromoted(offered, service.name())
+                : colocating(offered, service.name());
+    }
+
+    private static Edit colocating(String resource, String with) {
+        return ResourceRemedy.colocate("Colocate %s with %s".formatted(resource, with), resource, with, Score.INFINITY);
     }
 
     /// A wish that is weaker than the one to stay.

@@ -1,9 +1,11 @@
 package org.quorate.simulate.goal;
 
+import java.util.List;
 import java.util.Optional;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Names;
 
 /// The demand of one goal or intention on a service, for one kind of failure.
 ///
@@ -47,16 +49,25 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
 
     /// Returns a phrase such as `survive any network failure within 120 s`.
     public String text(FailureKind kind) {
-        String failure = switch (kind) {
+        return text(List.of(kind));
+    }
+
+    /// The same for several kinds of failure, with the limits once.
+    public String text(List<FailureKind> kinds) {
+        String failures = Names.listed(kinds.stream().map(Requirement::failure).toList());
+        return (mustSurvive ? "survive " + failures : "complete each failover") + limit().map(" "::concat).orElse("")
+                + (instances > 1 ? " with at least %d instances".formatted(instances) : "")
+                + (loseData ? "" : " without data loss") + (duringMaintenance ? ", also during maintenance" : "");
+    }
+
+    private static String failure(FailureKind kind) {
+        return switch (kind) {
             case CRASH -> "any crash";
             case NODES -> "the loss of cluster nodes";
             case RETURN -> "the failure and return of any host";
             case COLD_START -> "a cold start (all cluster nodes, or all but one)";
             default -> "any %s failure".formatted(kind.word());
         };
-        return (mustSurvive ? "survive " + failure : "complete each failover") + limit().map(" "::concat).orElse("")
-                + (instances > 1 ? " with at least %d instances".formatted(instances) : "")
-                + (loseData ? "" : " without data loss") + (duringMaintenance ? ", also during maintenance" : "");
     }
 
     /// Returns a phrase such as `within 120 s`.

@@ -17,7 +17,10 @@ public interface CheckedDesign {
     /// Returns the open findings, without those about goals.
     List<Finding> findings();
 
-    /// The same with the findings that are accepted or disabled.
+    /// Returns the open findings of one rule without running the others, so none of them is suppressed by another rule.
+    List<Finding> findingsOf(String rule);
+
+    /// Returns all findings, including those that are accepted or disabled.
     List<Finding> allFindings();
 
     /// Returns the required verdicts as `check` shows them: unknown where a finding casts doubt on the simulation.

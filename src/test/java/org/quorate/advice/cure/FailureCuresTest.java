@@ -97,7 +97,7 @@ class FailureCuresTest {
         String rule = real.unchanged().goals().cells().stream().flatMap(cell -> cell.finding().stream()).findFirst().orElseThrow().id()
                 .rule();
         List<Finding> findings = List.of(new Finding(rule, Severity.ERROR, "A doubt.", List.of(), List.of(), List.of(fix)));
-        InvocationHandler onlyFindings = (_, _, _) -> findings;
+        InvocationHandler onlyFindings = (_, method, _) -> method.getName().equals("facts") ? real.facts() : findings;
         CheckedDesign guessing =
                 (CheckedDesign) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {CheckedDesign.class}, onlyFindings);
         Trouble trouble = new Trouble(guessing, design, WhatIf.of(real.facts()), real.outcomes(), real.cause());
