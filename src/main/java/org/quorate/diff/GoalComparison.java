@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
@@ -17,14 +18,18 @@ import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.sweep.SingleFailures;
 
 /// Compares the matrices of two designs: their verdicts, and their results with or without goals. Each search runs on demand.
+/// Their outlines decide what has changed. The conditions are identified only for a text that names them.
 final class GoalComparison {
 
     private final Checker checker;
     private final Alignment designs;
     private final Facts earlier;
+    private final Verdicts now;
     private final ResultComparison results;
     private final Lazy<GoalMatrix> before;
     private final Lazy<GoalMatrix> after;
+    private final Lazy<GoalMatrix> explainedBefore;
+    private final Lazy<GoalMatrix> explainedAfter;
     private final Lazy<GoalMatrix> earlierResults;
     private final Lazy<CheckResult> findings;
     private final Lazy<VariantSummary> variants;
@@ -34,23 +39,27 @@ final class GoalComparison {
     GoalComparison(Checker checker, Alignment designs, Verdicts old, Verdicts now) {
         this.checker = checker;
         this.designs = designs;
+        this.now = now;
         earlier = old.facts();
         results = new ResultComparison(earlier, now.facts());
-        before = new Lazy<>(() -> checker.goals(designs.before(), old.facts(), old.checked()));
-        after = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
-        earlierResults = new Lazy<>(() -> checker.results(designs.before(), old.facts(),
+        explainedBefore = new Lazy<>(() -> checker.goals(designs.before(), old.facts(), old.checked()));
+        explainedAfter = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
+        before = new Lazy<>(() -> hasVerdicts(designs.before()) ? checker.outline(designs.before(), old.facts(), old.checked(), List.of())
+                : explainedBefore.get());
+        after = new Lazy<>(() -> checker.outline(designs.after(), now.facts(), now.checked(), FailureKind.SINGLE));
+        earlierResults = new Lazy<>(() -> checker.outlineOfResults(designs.before(), old.facts(),
                 WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after.get())));
         CheckResult none = new CheckResult(List.of(), List.of(), List.of());
-        findings = new Lazy<>(() -> hasVerdicts() ? ofGoals(now) : none);
-        variants = new Lazy<>(() -> summarise(old, now));
+        findings = new Lazy<>(() -> hasVerdicts() ? ofGoals(after.get()) : none);
+        variants = new Lazy<>(() -> summarise(old));
         comparesResults = !designs.before().topology().equals(designs.after().topology())
                 && Stream.of(old, now).allMatch(each -> VoteRules.of(each.facts()).refusal().isEmpty());
     }
 
     /// The other findings decide whether a miss is an error or a warning below one of them. They are reported elsewhere.
-    private CheckResult ofGoals(Verdicts now) {
+    private CheckResult ofGoals(GoalMatrix matrix) {
         CheckResult others = now.checked();
-        CheckResult all = checker.withGoals(others, designs.after(), now.facts(), after.get());
+        CheckResult all = checker.withGoals(others, designs.after(), now.facts(), matrix);
         return new CheckResult(without(all.findings(), others.findings()), without(all.muted(), others.muted()),
                 without(all.unjudged(), others.unjudged()));
     }
@@ -60,20 +69,25 @@ final class GoalComparison {
     }
 
     private boolean hasVerdicts() {
-        return designs.after().hasGoals() || !designs.after().scenarios().isEmpty();
+        return hasVerdicts(designs.after());
+    }
+
+    private static boolean hasVerdicts(Design design) {
+        return design.hasGoals() || !design.scenarios().isEmpty();
     }
 
     List<Consequence> verdicts() {
-        return hasVerdicts() ? changesTo(results, after.get()) : List.of();
+        boolean differ = hasVerdicts() && !changes(results, before.get(), after.get()).isEmpty();
+        return differ ? changes(results, explainedBefore.get(), explainedAfter.get()) : List.of();
     }
 
     /// The same for a design that lacks some of the changes.
     List<Consequence> verdicts(Design design, Facts facts) {
-        return changesTo(new ResultComparison(earlier, facts), checker.goals(design, facts));
+        return changes(new ResultComparison(earlier, facts), explainedBefore.get(), checker.goals(design, facts));
     }
 
-    private List<Consequence> changesTo(ResultComparison compared, GoalMatrix later) {
-        return new GoalChanges(compared, before.get(), later,
+    private List<Consequence> changes(ResultComparison compared, GoalMatrix former, GoalMatrix later) {
+        return new GoalChanges(compared, former, later,
                 (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
                 .consequences();
     }
@@ -92,7 +106,7 @@ final class GoalComparison {
 
     Optional<String> headline() {
         return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after.get())
-                .map(now -> now + GoalSummary.headline(before.get()).filter(old -> !old.equals(now)).map(" Before: "::concat).orElse(""));
+                .map(text -> text + GoalSummary.headline(before.get()).filter(old -> !old.equals(text)).map(" Before: "::concat).orElse(""));
     }
 
     List<String> errors() {
@@ -100,16 +114,17 @@ final class GoalComparison {
     }
 
     List<String> summary() {
-        return hasVerdicts() ? GoalSummary.lines(after.get(), findings.get()) : List.of();
+        return hasVerdicts() ? GoalSummary.lines(explainedAfter.get(), ofGoals(explainedAfter.get())) : List.of();
     }
 
     VariantSummary variants() {
         return variants.get();
     }
 
-    private VariantSummary summarise(Verdicts old, Verdicts now) {
+    private VariantSummary summarise(Verdicts old) {
         GoalMatrix allBefore = checker.allGoals(designs.before(), old.facts(), old.checked());
-        return new VariantSummary(new GoalRows(results, allBefore, after.get()).rows(), FailureRows.of(allBefore, after.get()),
+        GoalMatrix allAfter = explainedAfter.get();
+        return new VariantSummary(new GoalRows(results, allBefore, allAfter).rows(), FailureRows.of(allBefore, allAfter),
                 new EquipmentRows(old.facts(), now.facts()).rows(),
                 new SummaryRow("Findings", "", counted(old.checked()), counted(now.checked())));
     }

@@ -208,6 +208,18 @@ public final class Checker {
         return goalSearch(design, facts).matrix(described(design).withScenarios(List.of()), today.get(), kinds);
     }
 
+    /// Returns the [outline][GoalSearch#outline] of [#results].
+    public GoalMatrix outlineOfResults(Design design, Facts facts, List<FailureKind> kinds) {
+        return goalSearch(design, facts).outline(described(design).withScenarios(List.of()), today.get(), kinds);
+    }
+
+    /// Returns the [outline][GoalSearch#outline] of [#goalsIncluding].
+    public GoalMatrix outline(Design design, Facts facts, CheckResult checked, List<FailureKind> kinds) {
+        List<FailureKind> all = new ArrayList<>(kinds);
+        all.addAll(new Requirements(described(design, facts), described(design)).kinds());
+        return withDoubts(each -> goalSearch(design, each).outline(described(design), today.get(), all), design, facts, () -> checked);
+    }
+
     private CheckResult possibleDoubts(Design design, Facts facts) {
         return check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
     }

@@ -87,6 +87,8 @@ class ImportIntoTest {
                 row.lookupAll(".segment").stream().map(ToggleButton.class::cast)
                         .filter(button -> button.getText().equals("Keep my version"))
                         .findFirst().orElseThrow();
+        window.fire("#compare-script-fold");
+        window.settle();
         assertThat(script(window)).contains("priority");
         Frames.after(keep::fire);
         window.settle();

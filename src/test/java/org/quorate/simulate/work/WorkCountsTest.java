@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
@@ -17,21 +18,31 @@ import org.quorate.advice.Advise;
 import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.CheckAnswer;
+import org.quorate.cli.JsonAnswers;
+import org.quorate.designfile.DesignText;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.KnownFacts;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.search.WeakDesigns;
+import org.quorate.simulate.whatif.Predictions;
 
-/// Compares the work of `check` and of a plan with the committed counts. `-Dgolden.update=true` writes them anew.
+/// Compares the work of `check`, a plan, `diff` and Compare with the committed counts.
+/// `-Dgolden.update=true` writes them anew.
 class WorkCountsTest {
 
     private static final Path COUNTS = Path.of("src/test/resources/golden/work-counts.txt");
     private static final List<String> COLUMNS = List.of("predictions", "scheduler runs", "fencing plans");
-    private static final String ROW = "%-42s %12s %15s %14s";
+    private static final String ROW = "%-48s %12s %15s %14s";
     private static final String UPDATE = "mvn -B test -Dtest=WorkCountsTest -Dgolden.update=true";
 
     /// A design is a file, or a command that prints one.
     private static final List<String> DESIGNS = List.of("samples/three-node-remotes-guests.yaml", "samples/scale-out-16-64-64.yaml",
             ".ci/large-design clone 100", ".ci/large-design clone 400", ".ci/unlike-remotes 20");
+
+    /// Each is compared with a version that has another stickiness.
+    private static final List<String> COMPARED = List.of("samples/three-node-remotes-guests.yaml", ".ci/large-design clone 100");
 
     private static final Map<String, CountedWork> MEASURED = new HashMap<>();
 
@@ -39,14 +50,16 @@ class WorkCountsTest {
     private Path folder;
 
     @Test
-    void checkDoesTheRecordedWork() throws IOException {
+    void checkDoesTheRecordedWork() throws IOException, UnusableFileException {
         List<String> rows = new ArrayList<>(List.of(ROW.formatted("quorate check", COLUMNS.get(0), COLUMNS.get(1), COLUMNS.get(2))));
         for (String design : DESIGNS) {
-            CountedWork work = workOf(design);
-            rows.add(ROW.formatted(design, work.predictions(), work.schedulerRuns(), work.fencingPlans()));
+            rows.add(row(design, workOf(design)));
         }
-        CountedWork plan = workOfPlan();
-        rows.add(ROW.formatted("the plan for paths/san-one-switch.yaml", plan.predictions(), plan.schedulerRuns(), plan.fencingPlans()));
+        rows.add(row("the plan for paths/san-one-switch.yaml", workOfPlan()));
+        for (String design : COMPARED) {
+            rows.add(row("diff " + design, workOfDiff(design)));
+        }
+        rows.add(row("Compare " + COMPARED.getFirst(), workOfCompare(COMPARED.getFirst())));
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(COUNTS, String.join("\n", rows) + "\n");
         }
@@ -100,13 +113,47 @@ class WorkCountsTest {
         return CountedWork.of(() -> new Advisor(Advise.CHECKER, design, facts).forGoals().worded());
     }
 
+    private static String row(String name, CountedWork work) {
+        return ROW.formatted(name, work.predictions(), work.schedulerRuns(), work.fencingPlans());
+    }
+
+    private CountedWork workOfDiff(String design) throws IOException {
+        String text = textOf(design);
+        Path before = Files.writeString(folder.resolve("before.yaml"), text);
+        Path after = Files.writeString(folder.resolve("after.yaml"), withOtherStickiness(text));
+        return CountedWork.of(() -> assertThat(JsonAnswers.to("diff", before.toString(), after.toString()).path("changes")).hasSize(1));
+    }
+
+    /// Counts what Compare adds to the window's findings and verdicts, if the saved version is no longer among the recent ones.
+    private CountedWork workOfCompare(String design) throws UnusableFileException {
+        String text = textOf(design);
+        Design saved = DesignText.parse("", text).design();
+        Design edited = DesignText.parse("", withOtherStickiness(text)).design();
+        Facts onScreen = Facts.of(edited.topology());
+        Predictions.keepFor(onScreen, List.of());
+        Advise.CHECKER.goals(edited, onScreen, Advise.CHECKER.check(edited, onScreen));
+        return CountedWork.of(() -> {
+            Comparison comparison = Comparison.of(saved, edited, Optional.empty(), Advise.CHECKER, new KnownFacts(List.of(onScreen)));
+            comparison.reasons(() -> false);
+            assertThat(comparison.summary()).isPresent();
+        });
+    }
+
+    private static String withOtherStickiness(String text) {
+        return text.replaceFirst("resource-stickiness: \\d+", "resource-stickiness: 300");
+    }
+
     private CountedWork workOf(String design) {
         return MEASURED.computeIfAbsent(design, this::measure);
     }
 
     private CountedWork measure(String design) {
-        String text = design.endsWith(".yaml") ? read(Path.of(design)) : printedBy(design);
+        String text = textOf(design);
         return CountedWork.of(() -> CheckAnswer.typing(text));
+    }
+
+    private String textOf(String design) {
+        return design.endsWith(".yaml") ? read(Path.of(design)) : printedBy(design);
     }
 
     private static String read(Path file) {

@@ -18,10 +18,9 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Finds the conditions under which a service meets a requirement that no simulated failure misses.
 ///
-/// @param waivers  those that have not expired
-/// @param explains whether to identify the missing facts even if the verdict does not depend on which they are
+/// @param waivers those that have not expired
 record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases> worstCases, SearchLimits limits,
-        List<Settings.Waiver> waivers, boolean explains) {
+        List<Settings.Waiver> waivers, Depth depth) {
 
     /// A cell that no goal requires is not worth the moves.
     private static final SearchLimits START_STATE = new SearchLimits(0, 0);
@@ -33,6 +32,9 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
     /// @param trials     those of the service, with the best answers
     /// @param isAccepted whether the risk of a failure is accepted for the service
     Found of(GoalService service, Requirement requirement, boolean isRequired, List<GoalTrial> trials, Predicate<GoalFailure> isAccepted) {
+        if (!isRequired && depth == Depth.OUTLINE) {
+            return new Found(List.of(), SearchExtent.COMPLETE);
+        }
         Conditions words = new Conditions(context.whatIf().facts());
         List<Assumption> conditions = new ArrayList<>();
         SearchExtent extent = SearchExtent.COMPLETE;
@@ -62,7 +64,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
 
     /// Misses make a verdict conditional whichever facts decide them, unless some of these facts may be accepted.
     private boolean canWait(WorstCases.Result worst) {
-        return !explains && !worst.misses().isEmpty() && waivers.stream().noneMatch(waiver -> acceptsSuspect(waiver, worst));
+        return depth != Depth.EXPLANATIONS && !worst.misses().isEmpty() && waivers.stream().noneMatch(waiver -> acceptsSuspect(waiver, worst));
     }
 
     private boolean acceptsSuspect(Settings.Waiver waiver, WorstCases.Result worst) {

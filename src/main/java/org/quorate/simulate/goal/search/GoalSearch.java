@@ -53,11 +53,6 @@ public final class GoalSearch {
     private static final Comparator<FencingOutcome> BY_DIFFICULTY =
             Comparator.comparing((FencingOutcome each) -> !each.possible()).thenComparingInt(each -> each.level().orElse(0));
 
-    /// How much of a matrix its caller needs.
-    private enum Depth {
-        MISSES, VERDICTS, EXPLANATIONS
-    }
-
     private record Subject(FailureKind kind, boolean duringMaintenance) {
     }
 
@@ -118,8 +113,13 @@ public final class GoalSearch {
     public GoalMatrix misses(Design design, LocalDate today) {
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
         Requirements requirements = new Requirements(facts, design);
-        List<GoalColumn> columns = requirements.kinds().stream().distinct().sorted().map(this::column).toList();
+        List<GoalColumn> columns = requirements.kinds().stream().distinct().sorted().map(kind -> column(kind, Depth.MISSES)).toList();
         return new GoalMatrix(columns, cells(columns, requirements, waivers, Depth.MISSES), List.of(), List.of());
+    }
+
+    /// Returns the verdicts and trials of [#matrix] sooner. Its conditions, gaps and doubts about quorum are incomplete.
+    public GoalMatrix outline(Design design, LocalDate today, Collection<FailureKind> kinds) {
+        return matrix(design, today, kinds, Depth.OUTLINE);
     }
 
     /// Returns all kinds of single failure, and the others that are required.
@@ -141,7 +141,7 @@ public final class GoalSearch {
     private GoalMatrix matrix(Design design, LocalDate today, Collection<FailureKind> kinds, Depth depth) {
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
         Requirements requirements = new Requirements(facts, design);
-        List<GoalColumn> columns = kinds.stream().distinct().sorted().map(this::column).toList();
+        List<GoalColumn> columns = kinds.stream().distinct().sorted().map(kind -> column(kind, depth)).toList();
         List<GoalCell> cells = cells(columns, requirements, waivers, depth);
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
@@ -162,10 +162,10 @@ public final class GoalSearch {
         });
     }
 
-    private GoalColumn column(FailureKind kind) {
+    private GoalColumn column(FailureKind kind, Depth depth) {
         List<GoalFailure> failures = search(kind, false).failures();
         List<GoalFailure> withoutQuorum = failures.stream().filter(each -> !plan(each).isQuorate()).toList();
-        List<GoalFailure> inDoubt = withoutQuorum.isEmpty()
+        List<GoalFailure> inDoubt = withoutQuorum.isEmpty() && depth != Depth.OUTLINE
                 ? worstCases.computeIfAbsent(kind, this::worstCases).get().withoutQuorum(Set.copyOf(failures)) : List.of();
         List<GoalFailure> withoutNodes = withoutQuorum.stream().filter(each -> plan(each).membership().up().isEmpty()).toList();
         return new GoalColumn(kind, failures, withoutQuorum, withoutNodes, inDoubt,
@@ -197,7 +197,7 @@ public final class GoalSearch {
     private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers, Depth depth) {
         FailureKind kind = column.kind();
         ColumnConditions conditions = new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits,
-                waivers, depth == Depth.EXPLANATIONS);
+                waivers, depth);
         ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance),
                 depth == Depth.MISSES ? Optional.empty() : Optional.of(conditions), waivers);
         Optional<GoalGap> common = missing.of(kind);

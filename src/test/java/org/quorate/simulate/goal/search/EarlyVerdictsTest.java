@@ -64,6 +64,25 @@ class EarlyVerdictsTest {
         assertThat(explanation).isPositive().isEqualTo(atOnce - verdicts);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"array-without-place", "array-without-ports", "qnetd-without-place", "link-without-port"})
+    void anOutlineHasTheVerdictsAndTrialsOfAllKinds(String name) {
+        Design design = withHardwareGoal(name);
+        Facts facts = Facts.of(design.topology());
+        CheckResult checked = CHECKER.check(design, facts);
+
+        GoalMatrix outline = CHECKER.outline(design, facts, checked, FailureKind.SINGLE);
+        GoalMatrix whole = CHECKER.allGoals(design, facts, checked);
+
+        assertThat(outline.isExplained()).isFalse();
+        assertThat(outline.headline()).isEqualTo(whole.headline());
+        assertThat(results(outline)).isEqualTo(results(whole));
+    }
+
+    private static List<?> results(GoalMatrix matrix) {
+        return matrix.cells().stream().map(cell -> List.of(cell.verdict(), cell.worst(), cell.trials(), cell.isCutShort())).toList();
+    }
+
     /// Returns the early matrix.
     private static GoalMatrix checkVerdicts(Design design, Facts facts) {
         CheckResult checked = CHECKER.check(design, facts);
