@@ -10,6 +10,7 @@ public class WrappedCell<T> extends ListCell<T> {
 
     private final Function<T, Region> view;
     private @Nullable Region shown;
+    private @Nullable T due;
 
     /// @param view makes what is shown of an item
     public WrappedCell(Function<T, Region> view) {
@@ -19,12 +20,24 @@ public class WrappedCell<T> extends ListCell<T> {
     @Override
     protected void updateItem(@Nullable T item, boolean empty) {
         super.updateItem(item, empty);
-        shown = empty || item == null ? null : view.apply(item);
-        if (shown == null) {
+        due = empty ? null : item;
+        if (due == null) {
+            shown = null;
             setGraphic(null);
-        } else {
-            Rows.show(this, shown);
         }
+        requestLayout();
+    }
+
+    /// A list updates its rows several times for one change, so the content is created only when it is measured or laid out.
+    private @Nullable Region content() {
+        T item = due;
+        if (item != null) {
+            due = null;
+            Region content = view.apply(item);
+            shown = content;
+            Rows.show(this, content);
+        }
+        return shown;
     }
 
     /// As wide as the list, so that it never scrolls sideways.
@@ -36,7 +49,7 @@ public class WrappedCell<T> extends ListCell<T> {
     /// What a label shows beside its text is measured at its own width; here words have to wrap.
     @Override
     protected double computePrefHeight(double width) {
-        Region row = shown;
+        Region row = content();
         if (row == null) {
             return super.computePrefHeight(width);
         }
@@ -46,9 +59,10 @@ public class WrappedCell<T> extends ListCell<T> {
 
     @Override
     protected void layoutChildren() {
+        Region row = content();
         super.layoutChildren();
-        if (shown != null) {
-            shown.resizeRelocate(snappedLeftInset(), snappedTopInset(), getWidth() - snappedLeftInset() - snappedRightInset(),
+        if (row != null) {
+            row.resizeRelocate(snappedLeftInset(), snappedTopInset(), getWidth() - snappedLeftInset() - snappedRightInset(),
                     getHeight() - snappedTopInset() - snappedBottomInset());
         }
     }
