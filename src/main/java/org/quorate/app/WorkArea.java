@@ -70,11 +70,14 @@ final class WorkArea {
                 new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect),
                 new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
                 work.sight()::showsFixes);
-        views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
-                table, goals), work.selection());
+        ServicesView services = new ServicesView(work.session(), work.selection(), program.themes(), work.tasks());
+        views = new Views(List.of(canvas, cluster, services, table, goals), work.selection());
         work.check().listen(this::showFindings);
         views.followOverlay(work.check().freshness());
-        canvas.markFindings(new PendingMark(work.check().freshness()));
+        PendingMark pendingCheck = new PendingMark(work.check().freshness());
+        canvas.markFindings(pendingCheck);
+        cluster.markFindings(pendingCheck);
+        services.markFindings(pendingCheck);
         views.all().forEach(view -> view.onServiceAdded(this::askForRequiredParameter));
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),

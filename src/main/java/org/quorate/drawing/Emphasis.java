@@ -46,7 +46,7 @@ record Emphasis(Optional<Set<BoxId>> boxes, boolean dimsBadges) {
         return new Group(group.id(), group.name(), group.layer(), group.bounds(), group.shapes().stream().map(Emphasis::faded).toList());
     }
 
-    private static Shape faded(Shape shape) {
+    static Shape faded(Shape shape) {
         double share = shape instanceof Shape.Text ? TEXT_SHARE : SHARE;
         return shape.inked(ink -> ink instanceof Token token && token != Token.CANVAS ? Ink.faded(token, Token.HOST, share) : ink);
     }

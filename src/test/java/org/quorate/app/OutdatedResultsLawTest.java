@@ -115,16 +115,18 @@ class OutdatedResultsLawTest {
         Frames.until(() -> Clipboard.getSystemClipboard().getString().contains("shop"));
     }
 
-    @Test
-    void theBadgesOnTheCanvasAreDimmedWhileOnlyTheCheckIsPending(TestWindow window) throws Exception {
-        window.open(Designs.cluster().hosts(2).design());
-        window.run(Command.VIEW_HARDWARE);
+    @ParameterizedTest
+    @EnumSource(names = {"VIEW_HARDWARE", "VIEW_CLUSTER", "VIEW_SERVICES"})
+    void theBadgesOfAViewAreDimmedWhileOnlyTheCheckIsPending(Command view, TestWindow window) throws Exception {
+        window.open(Designs.cluster().hosts(2).resource("app").location("app", "node1", "-INFINITY").location("app", "node2", "-INFINITY")
+                .design());
+        window.run(view);
         window.settle();
         int marked = canvasChecksum(window);
         try (AutoCloseable _ = window.pauseBackground()) {
             Frames.after(() -> window.parts().work().check().refresh());
             Change.awaitPatience();
-            assertThat(window.parts().area().canvas().getOpacity()).isEqualTo(1);
+            assertThat(window.parts().area().views().shown().node().getOpacity()).isEqualTo(1);
             assertThat(canvasChecksum(window)).isNotEqualTo(marked);
         }
         window.settle();
@@ -132,7 +134,7 @@ class OutdatedResultsLawTest {
     }
 
     private static int canvasChecksum(TestWindow window) throws Exception {
-        Image picture = ScreenWalk.read(() -> window.parts().area().canvas().snapshot(null, null));
+        Image picture = ScreenWalk.read(() -> window.parts().area().views().shown().node().snapshot(null, null));
         int width = (int) picture.getWidth();
         return Arrays.hashCode(IntStream.range(0, width * (int) picture.getHeight())
                 .map(pixel -> picture.getPixelReader().getArgb(pixel % width, pixel / width)).toArray());

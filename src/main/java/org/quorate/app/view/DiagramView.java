@@ -26,6 +26,7 @@ import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.app.widget.theme.Themes;
+import org.quorate.drawing.FindingSigns;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
@@ -51,6 +52,7 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     private boolean legend = true;
     private boolean fitted;
     private boolean placing;
+    private boolean hasOutdatedFindings;
     private List<Object> drawn = List.of();
     private List<Group> groups = List.of();
     private List<Object> explained = List.of();
@@ -165,10 +167,11 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
         }
         Viewport viewport = lens.viewport();
         double seen = viewport.visible().width() - 2 * DiagramLens.MARGIN;
-        List<Object> drawing = List.of(diagram, model().selection().ids(), model().probe().isPresent(), seen);
+        List<Object> drawing = List.of(diagram, model().selection().ids(), model().probe().isPresent(), seen, hasOutdatedFindings);
         if (!drawing.equals(drawn)) {
             drawn = drawing;
-            groups = diagram.map(each -> draw(each, seen)).orElse(List.of());
+            List<Group> plain = diagram.map(each -> draw(each, seen)).orElse(List.of());
+            groups = hasOutdatedFindings ? plain.stream().map(FindingSigns::dimmed).toList() : plain;
             setAccessibleText(diagram.map(this::describe).orElse(""));
         }
         canvas.paint(groups, pointer().feedback(), viewport, colours);
@@ -248,6 +251,14 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     @Override
     public void showFindings(List<Finding> findings) {
         model().showFindings(findings);
+    }
+
+    /// Dims the marks of findings while a check is overdue.
+    public void markFindings(PendingMark check) {
+        check.overdue().subscribe(isOverdue -> {
+            hasOutdatedFindings = isOverdue;
+            requestLayout();
+        });
     }
 
     @Override
