@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.quorate.app.action.Actions;
@@ -46,20 +47,22 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         BooleanProperty seen = new SimpleBooleanProperty();
         FindingsVisibility sight = new FindingsVisibility();
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
-        Function<Design, Checker> checker = design -> {
-            Checker ofProfile = profiles.inWindow(design, store.path());
-            return store.isUnchangedCib(design) ? ofProfile.forCluster() : ofProfile;
-        };
+        Function<Design, Checker> checker = design -> forSource(store, design).apply(profiles.inWindow(design, store.path()));
         session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
         Derived<Meaning, CheckResult> check =
                 derived(session, tasks, seen, meaning -> isBlank(meaning.design()) ? new CheckResult(List.of(), List.of(), List.of())
-                        : sight.of(profiles.check(meaning.design(), meaning.facts(), store.path(), store.isUnchangedCib(meaning.design()))));
+                        : sight.of(profiles.check(meaning.design(), meaning.facts(), store.path(), forSource(store, meaning.design()))));
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 check,
                 derived(session, tasks, seen, meaning -> DesignSteps.of(meaning.design(), meaning.facts())),
                 derived(session, tasks, seen, meaning -> Fenceability.of(meaning.facts())),
                 derived(session, tasks, seen, meaning -> FoundState.shown(meaning.facts())),
                 new GoalTask(session, tasks, check, checker, sight::isBlind, sight::of));
+    }
+
+    /// An unchanged CIB is checked as the files of a cluster.
+    private static UnaryOperator<Checker> forSource(DesignStore store, Design design) {
+        return store.isUnchangedCib(design) ? Checker::forCluster : UnaryOperator.identity();
     }
 
     private static <T> Derived<Meaning, T> derived(DesignSession session, Tasks tasks, BooleanProperty seen, Function<Meaning, T> computation) {

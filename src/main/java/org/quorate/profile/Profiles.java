@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.agents.CostlyPatternException;
 import org.quorate.analysis.AgentPatterns;
@@ -37,15 +38,15 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
 
     /// Judges a design. A profile that cannot be used is one more finding.
     public CheckResult check(Design design, Facts facts, Optional<Path> file) {
-        return check(design, facts, file, false);
+        return check(design, facts, file, UnaryOperator.identity());
     }
 
-    /// @param isCluster whether the design stands for the files of a cluster; see [Checker#forCluster]
-    public CheckResult check(Design design, Facts facts, Optional<Path> file, boolean isCluster) {
+    /// @param adapted changes the profile's checker, for example with [Checker#forCluster]
+    public CheckResult check(Design design, Facts facts, Optional<Path> file, UnaryOperator<Checker> adapted) {
         try {
             List<String> slips = new ArrayList<>();
             Checker checker = tried(checker(design, file, slips::add), design);
-            CheckResult result = (isCluster ? checker.forCluster() : checker).checkInParallel(design, facts);
+            CheckResult result = adapted.apply(checker).checkInParallel(design, facts);
             return withFinding(result, Severity.WARNING, slips);
         } catch (IOException | UnusableFileException | CostlyPatternException wrong) {
             return without(String.valueOf(wrong.getMessage()), design, facts);

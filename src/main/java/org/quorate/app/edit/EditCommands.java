@@ -232,30 +232,35 @@ public final class EditCommands {
         Contents contents = Contents.of(design, deletion.chosen());
         Optional<String> question = Deletion.question(contents);
         if (question.isEmpty()) {
-            if (!deletion.isWorthAsking() || dialogs.confirm(deletion.question(), effects(deletion, deletion.edit()), deletion.verb())) {
-                delete(deletion, deletion.edit());
+            Impact impact = impact(deletion, deletion.edit());
+            if (!deletion.isWorthAsking() || dialogs.confirm(deletion.question(), effects(impact), deletion.verb())) {
+                delete(deletion, session.isAt(design) ? impact : impact(deletion, deletion.edit()));
             }
             return;
         }
         String placesOnly = Deletion.placesOnly(contents);
         Edit whole = Edit.remove(deletion.edit().label(), List.copyOf(Contents.with(design, deletion.chosen())));
-        String answer = dialogs.choose(question.get(), effects(deletion, whole), List.of(WITH_CONTENTS, placesOnly, "Cancel"));
+        Impact ofWhole = impact(deletion, whole);
+        String answer = dialogs.choose(question.get(), effects(ofWhole), List.of(WITH_CONTENTS, placesOnly, "Cancel"));
         if (answer.equals(WITH_CONTENTS)) {
-            delete(deletion, whole);
+            delete(deletion, session.isAt(design) ? ofWhole : impact(deletion, whole));
         } else if (answer.equals(placesOnly)) {
-            delete(deletion, Edit.of(deletion.edit().label(), contents.moveOut().then(deletion.edit()).change()));
+            delete(deletion, impact(deletion, Edit.of(deletion.edit().label(), contents.moveOut().then(deletion.edit()).change())));
         }
     }
 
-    private String effects(Deletion deletion, Edit edit) {
-        Impact impact = Impact.of(session.design(), session.facts(), edit, deletion.chosen());
+    private Impact impact(Deletion deletion, Edit edit) {
+        return Impact.of(session.design(), session.facts(), edit, deletion.chosen());
+    }
+
+    private static String effects(Impact impact) {
         List<String> sentences = new ArrayList<>(impact.effects());
         sentences.add(impact.question().isPresent() ? "The next question lets you change some of this" : "You can undo this");
         return ImpactDialog.text(sentences);
     }
 
-    private void delete(Deletion deletion, Edit edit) {
-        Optional<Impact> impact = new ImpactDialog(session, dialogs).ask(edit, deletion.chosen());
+    private void delete(Deletion deletion, Impact unanswered) {
+        Optional<Impact> impact = new ImpactDialog(session, dialogs).ask(deletion.edit().label(), unanswered);
         if (impact.isEmpty()) {
             return;
         }

@@ -34,10 +34,15 @@ public record ImpactDialog(DesignSession session, Dialogs dialogs) {
     ///
     /// @param subjects the objects that the user deletes or changes
     public Optional<Impact> ask(Edit edit, Collection<ElementId> subjects) {
+        return ask(edit.label(), Impact.of(session.design(), session.facts(), edit, subjects));
+    }
+
+    /// The same for an impact on the present design that is already known.
+    public Optional<Impact> ask(String label, Impact unanswered) {
         Design design = session.design();
-        Optional<Impact> impact = Optional.of(Impact.of(design, session.facts(), edit, subjects));
+        Optional<Impact> impact = Optional.of(unanswered);
         while (impact.flatMap(Impact::question).isPresent()) {
-            impact = answered(edit.label() + "?", impact.get());
+            impact = answered(label + "?", impact.get());
         }
         if (impact.isPresent() && !session.isAt(design)) {
             session.refuse("Nothing was changed, because the design changed while the question was open. Try again.");

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentMetadata;
@@ -42,15 +43,15 @@ public final class KnownOptions {
             all.addAll(OptionCatalogue.FENCE_DEVICE.all());
             all.replaceAll(parameter -> isNeeded(primitive, parameter.name()) ? parameter.asRequired() : parameter);
         }
-        List<Parameter> declared = List.copyOf(all);
-        all.replaceAll(parameter -> hasOtherName(owner, parameter, declared) ? parameter.asOptional() : parameter);
+        Set<String> obsolete = all.stream().flatMap(parameter -> parameter.obsoletes().stream()).collect(Collectors.toSet());
+        all.replaceAll(parameter -> hasOtherName(owner, parameter, obsolete) ? parameter.asOptional() : parameter);
         all.sort(Comparator.comparing(Parameter::required).reversed().thenComparing(Parameter::name));
         return all;
     }
 
     /// Of two names for one parameter, only the present one is required, and only while the former one is not set.
-    private static boolean hasOtherName(Record owner, Parameter parameter, List<Parameter> all) {
-        return all.stream().anyMatch(other -> other.obsoletes().equals(Optional.of(parameter.name()))) || (owner instanceof Primitive primitive
+    private static boolean hasOtherName(Record owner, Parameter parameter, Set<String> obsolete) {
+        return obsolete.contains(parameter.name()) || (owner instanceof Primitive primitive
                 && parameter.obsoletes().filter(former -> NvSet.names(primitive.instanceAttributes(), former)).isPresent());
     }
 
