@@ -38,8 +38,8 @@ record NeedlessChanges(AdviceProof proof, List<Symptom> symptoms) {
 
     /// Returns empty if the change does more than alter existing objects, or if a later change alters them again.
     private static Optional<Edit> reversal(Design before, Design after, Design finished) {
-        List<Element> altered = before.topology().all(Element.class).filter(old -> !after.topology().find(old.id()).equals(Optional.of(old)))
-                .toList();
+        List<Element> altered = before.topology().all(Element.class)
+                .filter(old -> !after.topology().find(old.id()).equals(Optional.of(old))).toList();
         Edit reversal = Edit.put("Reverse a needless change", altered);
         boolean isUntouched = altered.stream().allMatch(old -> after.topology().find(old.id()).equals(finished.topology().find(old.id())));
         return Optional.of(reversal).filter(_ -> !altered.isEmpty() && isUntouched && reversal.apply(after).equals(before));

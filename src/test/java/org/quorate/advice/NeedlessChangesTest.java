@@ -48,7 +48,8 @@ class NeedlessChangesTest {
                 design -> design.withInfo(design.info().withTasks(List.of(OutsideTask.before("Label the cords."))))));
         Advice found = ((AdviceProof.Proved) proof.of(padded)).advice();
 
-        Advice lean = new NeedlessChanges(proof, needed.weakness().symptoms()).removedFrom(new NeedlessChanges.Step(padded, found)).advice();
+        Advice lean = new NeedlessChanges(proof, needed.weakness().symptoms()).removedFrom(new NeedlessChanges.Step(padded, found))
+                .advice();
 
         assertThat(found.after().design().topology()).isNotEqualTo(needed.after().design().topology());
         assertThat(lean.after().design().topology()).isEqualTo(needed.after().design().topology());

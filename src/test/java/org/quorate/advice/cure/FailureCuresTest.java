@@ -66,7 +66,8 @@ class FailureCuresTest {
                           nodes: [{node: n1..n2}]
                           resources:
                             - {primitive: fence, agent: "stonith:fence_sbd", parameters: {devices: /dev/disk/by-id/sbd}}
-                            - {primitive: fs, agent: "ocf:heartbeat:Filesystem", parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}}
+                            - {primitive: fs, agent: "ocf:heartbeat:Filesystem",
+                               parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}}
                         """);
         Trouble trouble = afterFailureOf("first", design);
 
