@@ -106,7 +106,8 @@ final class GoalComparison {
 
     Optional<String> headline() {
         return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after.get())
-                .map(text -> text + GoalSummary.headline(before.get()).filter(old -> !old.equals(text)).map(" Before: "::concat).orElse(""));
+                .map(text -> text + GoalSummary.headline(before.get()).filter(old -> !old.equals(text)).map(" Before: "::concat).orElse(
+                        ""));
     }
 
     List<String> errors() {

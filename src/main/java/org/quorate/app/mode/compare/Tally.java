@@ -20,7 +20,8 @@ final class Tally {
         Comparison comparison = compared.comparison();
         if (compared.impact().isEmpty()) {
             String pending = comparison.all().isEmpty() ? "" : "Analysing the impact…";
-            return List.of(differences(comparison), line(pending, "mdi2h-help-circle-outline", "unknown-icon"), line("", "", "unknown-icon"));
+            return List.of(differences(comparison), line(pending, "mdi2h-help-circle-outline", "unknown-icon"), line("", "",
+                    "unknown-icon"));
         }
         Impact impact = compared.impact().get();
         return List.of(differences(comparison), consequences(impact, comparison.isSame()), moves(impact));

@@ -64,7 +64,8 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
 
     /// Misses make a verdict conditional whichever facts decide them, unless some of these facts may be accepted.
     private boolean canWait(WorstCases.Result worst) {
-        return depth != Depth.EXPLANATIONS && !worst.misses().isEmpty() && waivers.stream().noneMatch(waiver -> acceptsSuspect(waiver, worst));
+        return depth != Depth.EXPLANATIONS && !worst.misses().isEmpty() && waivers.stream().noneMatch(waiver -> acceptsSuspect(waiver,
+                worst));
     }
 
     private boolean acceptsSuspect(Settings.Waiver waiver, WorstCases.Result worst) {

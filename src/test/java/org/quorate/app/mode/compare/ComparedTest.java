@@ -43,7 +43,8 @@ class ComparedTest {
         Compared compared = Compared.of(cluster, design, new Checker(Rules.standard()));
 
         assertThat(compared.comparison().keptSettings()).hasSize(4);
-        assertThat(ComparedScript.of(compared.comparison()).written().text()).doesNotContain("birch standby=\n", "new constraint remove cli-ban");
+        assertThat(ComparedScript.of(compared.comparison()).written().text()).doesNotContain("birch standby=\n",
+                "new constraint remove cli-ban");
     }
 
     @Test

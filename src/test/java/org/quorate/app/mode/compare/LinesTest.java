@@ -80,7 +80,8 @@ class LinesTest {
                 new Checker(Rules.standard()));
         Map<String, String> headings = new HashMap<>();
         String heading = "";
-        for (Line line : new Lines(compared.withImpact().with(compared.comparison().reasons(() -> false)), Set.of(), true).byConsequence()) {
+        for (Line line : new Lines(compared.withImpact().with(compared.comparison().reasons(() -> false)), Set.of(), true)
+                .byConsequence()) {
             if (line instanceof Line.Heading title) {
                 heading = title.text();
             } else if (line instanceof Line.Changed changed) {
@@ -115,7 +116,8 @@ class LinesTest {
         List<Consequence> consequences = compared.comparison().consequences();
         Stream<Reasons> places = Stream.concat(Stream.of(new Reasons(Map.of(), Map.of())), consequences.stream().flatMap(
                 each -> Stream.of(new Reasons(Map.of(each, List.of(change)), Map.of()), new Reasons(Map.of(), Map.of(change, each)))));
-        Stream.concat(Stream.of(compared, compared.withImpact()), places.map(compared.withImpact()::with)).map(each -> new Lines(each, Set.of(), true))
+        Stream.concat(Stream.of(compared, compared.withImpact()), places.map(compared.withImpact()::with)).map(each -> new Lines(each, Set
+                .of(), true))
                 .flatMap(lines -> Stream.of(lines.byConsequence(), lines.byObject(), lines.byFileLine()))
                 .forEach(list -> assertThat(
                         list.stream().flatMap(line -> line instanceof Line.Changed changed ? changed.value().stream() : Stream.empty()))
