@@ -48,8 +48,17 @@ public final class CloneNumbers {
         Map<String, List<Integer>> byNode = IntStream.range(0, open.size()).boxed()
                 .collect(Collectors.groupingBy(position -> before.getOrDefault(open.get(position), "")));
         for (String instance : open) {
-            places.get(instance).before().stream().flatMap(node -> byNode.getOrDefault(node, List.of()).stream()).sorted().map(open::get)
-                    .filter(free::contains).findFirst().ifPresent(name -> take(instance, name, free));
+            int first = open.size();
+            for (String node : places.get(instance).before()) {
+                for (int position : byNode.getOrDefault(node, List.of())) {
+                    if (position < first && free.contains(open.get(position))) {
+                        first = position;
+                    }
+                }
+            }
+            if (first < open.size()) {
+                take(instance, open.get(first), free);
+            }
         }
         // what runs now takes the place of one that is gone, under its own number if it can
         SequencedSet<String> gone = free.stream().filter(before::containsKey).collect(Collectors.toCollection(LinkedHashSet::new));

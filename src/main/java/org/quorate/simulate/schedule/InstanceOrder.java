@@ -1,14 +1,17 @@
 package org.quorate.simulate.schedule;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 
-/// Which of two instances is assigned first.
+/// Which of two instances is assigned first. It keeps scores, so each sorting needs a new one.
 ///
 /// Source: lib/pacemaker/pcmk_sched_resource.c (`pcmk__cmp_instance`, `cmp_instance_by_colocation`)
 final class InstanceOrder implements Comparator<Rsc> {
 
     private final Work work;
     private final ScoreMerge merge;
+    private final Map<Rsc, Integer> colocationScores = new HashMap<>();
 
     InstanceOrder(Work work, ScoreMerge merge) {
         this.work = work;
@@ -56,7 +59,8 @@ final class InstanceOrder implements Comparator<Rsc> {
         if (failed(first) != failed(second)) {
             return failed(first) ? 1 : -1;
         }
-        int colocated = Integer.compare(colocated(second, node2), colocated(first, node1));
+        int colocated = Integer.compare(colocationScores.computeIfAbsent(second, _ -> colocated(second, node2)),
+                colocationScores.computeIfAbsent(first, _ -> colocated(first, node1)));
         return colocated != 0 ? colocated : Integer.compare(number(first), number(second));
     }
 

@@ -12,12 +12,12 @@ abstract class Instances {
 
     final Work work;
     final Assigner assigner;
-    private final InstanceOrder order;
+    private final ScoreMerge merge;
 
     Instances(Work work, Assigner assigner, ScoreMerge merge) {
         this.work = work;
         this.assigner = assigner;
-        order = new InstanceOrder(work, merge);
+        this.merge = merge;
     }
 
     /// Prepares an instance for an attempt to assign it.
@@ -29,7 +29,7 @@ abstract class Instances {
     abstract boolean keep(Rsc parent, Rsc instance, int current, int unplaced);
 
     Comparator<Rsc> order() {
-        return order;
+        return new InstanceOrder(work, merge);
     }
 
     /// @param instances in the order in which they are to be assigned
