@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,9 @@ class LongMeetingTest {
     private static final int EARLY_ROUNDS = 3;
     private static final int LATER_ROUNDS = 27;
     private static final int SECONDS = 180;
+    private static final Pattern CLASS_LINE = Pattern.compile("(?m)^ *\\d+: +\\d+ +(\\d+) +(\\S+)");
+    /// The collector fills gaps with such objects.
+    private static final String DEAD_SPACE = "jdk.internal.vm.Filler";
     private static final List<Command> VIEWS =
             List.of(Command.VIEW_CLUSTER, Command.VIEW_SERVICES, Command.VIEW_TABLE, Command.VIEW_GOALS, Command.VIEW_HARDWARE);
     private static final List<String> PANELS =
@@ -68,7 +72,7 @@ class LongMeetingTest {
             window.settle(SECONDS);
         }
         visit(window, Command.COMPARE);
-        change(window, opened.withDiagram(opened.diagram()));
+        change(window, opened);
         window.run(Command.VIEW_HARDWARE);
         window.fail("node1");
         window.run(Command.WHAT_IF_MODE);
@@ -98,11 +102,11 @@ class LongMeetingTest {
         }
         String histogram = classHistogram();
         Files.writeString(Files.createDirectories(Path.of("target/long-meeting")).resolve(name + ".txt"), histogram);
-        String total = histogram.strip();
-        return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+        return CLASS_LINE.matcher(histogram).results().filter(line -> !line.group(2).contains(DEAD_SPACE))
+                .mapToLong(line -> Long.parseLong(line.group(1))).sum();
     }
 
-    /// Collects the garbage first. The last number is the size of all objects.
+    /// Collects the garbage first.
     private static String classHistogram() throws JMException {
         return (String) ManagementFactory.getPlatformMBeanServer().invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"),
                 "gcClassHistogram", new Object[] {new String[0]}, new String[] {String[].class.getName()});
