@@ -47,7 +47,8 @@ class LongMeetingTest {
         int rounds = EARLY_ROUNDS + Math.max(EARLY_ROUNDS, ProofSize.CURRENT.of(LATER_ROUNDS));
         long early = 0;
         for (int round = 1; round <= rounds; round++) {
-            edit(window, opened, round);
+            // The same edits precede both measurements, because the window keeps the results of the last ten designs for undo.
+            edit(window, opened, round == rounds ? EARLY_ROUNDS : round);
             if (round == EARLY_ROUNDS) {
                 early = liveBytes(window, "early");
             }
