@@ -28,7 +28,7 @@ build_manual() {
     sed -i.old -e '/^\*\*Install\*\*/r packaging/installed.md' -e '/^\*\*Install\*\*/,/^!\[/{/^!\[/!d;}' "$doc/README.md"
     sed -i.old 's|\./quorate|quorate|g' "$doc"/README.md "$doc"/docs/*.md
     rm "$doc"/*.old "$doc"/docs/*.old
-    cp docs/proof-methods.md "$doc/docs/"
+    cp docs/{extending,proof-methods,testing}.md "$doc/docs/"
     packaging/third-party
     cp target/third-party.txt "$doc/"
     for part in commonmark commonmark-ext-gfm-tables commonmark-ext-heading-anchor; do

@@ -212,7 +212,7 @@ class ArchitectureTest {
     static void theRuleApiHasOnlyReleasedTypes(JavaClasses classes) throws IOException {
         List<String> released = Files.readAllLines(Path.of("src/test/resources/releases/14aa7d49/rule-api/types.txt"));
 
-        assertThat(RuleApi.types(classes)).as("see \"Add a fact\" in CONTRIBUTING.md").containsExactlyInAnyOrderElementsOf(released);
+        assertThat(RuleApi.types(classes)).as("see \"Add a fact\" in docs/extending.md").containsExactlyInAnyOrderElementsOf(released);
     }
 
     @Test

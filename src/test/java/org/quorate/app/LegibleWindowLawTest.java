@@ -20,7 +20,7 @@ import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.theme.Theme;
 
-/// No screen of the window has text that is cut or covered, on a laptop or on a desktop. CONTRIBUTING.md lists the system properties.
+/// No screen of the window has text that is cut or covered, on a laptop or on a desktop. docs/testing.md lists the system properties.
 @ExtendWith(WindowExtension.class)
 class LegibleWindowLawTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks every output that the README and the manual quote. CONTRIBUTING.md describes the `console` blocks.
+/// Checks every output that the README and the manual quote. docs/testing.md describes the `console` blocks.
 ///
 /// `-Dpage=check` runs only the pages whose path contains a match of that regular expression.
 class QuotedOutputTest {
@@ -25,7 +25,7 @@ class QuotedOutputTest {
     static final String FOLDER = "manual-reader";
 
     /// None of these means plain output.
-    private static final List<String> LANGUAGES = List.of("console", "sh", "yaml", "csv", "xml", "ini", "java", "diagram");
+    private static final List<String> LANGUAGES = List.of("console", "sh", "yaml", "csv", "xml", "ini", "java", "markdown", "diagram");
     /// Four spaces after a paragraph start a block without a fence.
     private static final Pattern INDENTED_BLOCK = Pattern.compile("(?m)^(?![-*] |\\d+\\. )\\S.*\n\n {4}.*");
 

@@ -62,7 +62,7 @@ class DesignSchemaTest {
         String keysAndValues = schema.replaceAll("(?m)^ *\"description\" : \".*\n", "");
 
         assertThat(Hashing.sha256().hashString(keysAndValues, StandardCharsets.UTF_8).toString())
-                .as("format %d is released; see CONTRIBUTING.md for a new key", version).startsWith(checksum);
+                .as("format %d is released; see docs/extending.md for a new key", version).startsWith(checksum);
     }
 
     @TestFactory
