@@ -26,7 +26,7 @@ build_manual() {
         src/main/resources/{agents/{catalogue,packages,repositories,runtime-values},distribution-defaults,distributions,option-history}.txt "$doc/"
     rm "$doc"/docs/screenshots/{take,configuration.yaml}
     # its reader has Quorate already
-    sed -i.old -e '/^\*\*Install\*\*/r packaging/installed.md' -e '/^\*\*Install\*\*/,/^!\[/{/^!\[/!d;}' "$doc/README.md"
+    sed -i.old -e '/^\*\*Install\*\*/r packaging/installed.md' -e '/^\*\*Install\*\*/,/^## /{/^## /!d;}' "$doc/README.md"
     sed -i.old 's|\./quorate|quorate|g' "$doc"/README.md "$doc"/docs/*.md
     rm "$doc"/*.old "$doc"/docs/*.old
     cp docs/{extending,proof-methods,testing}.md "$doc/docs/"
