@@ -352,7 +352,7 @@ public final class FenceAvailability {
     private List<Need> needs(FenceDevice device, Node target) {
         List<Need> needs = new ArrayList<>();
         needs.add(works(device.primitive().id(), Kind.DEVICE_FAILED, device.name()));
-        Optional<Primitive.Wiring> own = device.primitive().wiring();
+        Optional<Primitive.Wiring> own = paths.wiring().of(device);
         own.flatMap(Primitive.Wiring::power).ifPresent(power -> needs.add(works(power, Kind.DEVICE_POWER, device.name(), name(power))));
         own.flatMap(Primitive.Wiring::unit).ifPresent(unit -> needs.add(works(unit, Kind.UNIT_DEAD, name(unit), device.name())));
         Platform.of(device.behaviour()).ifPresent(cloud -> {

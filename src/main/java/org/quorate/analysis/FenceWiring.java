@@ -30,6 +30,7 @@ public final class FenceWiring {
     private final Power power;
     private final Lazy<Map<Optional<String>, List<Host>>> hostsByBmc;
     private final Map<String, Pdu> pdusByAddress = new HashMap<>();
+    private final Map<String, Primitive.Wiring> wiringByAddress = new HashMap<>();
     private final Lazy<Map<ElementId, List<Host>>> hostsBySource = new Lazy<>(this::indexHosts);
     private final FenceRoutes routes;
     private final SharedFencePath shared;
@@ -48,6 +49,7 @@ public final class FenceWiring {
         topology.fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(address -> {
             bmcsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.bmcSelector(device));
             portsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.port(device));
+            device.wiring().ifPresent(wiring -> wiringByAddress.putIfAbsent(address, wiring));
         }));
     }
 
@@ -64,6 +66,11 @@ public final class FenceWiring {
         return device.address().filter(address -> !units.containsKey(address) || units.get(address).size() == 1);
     }
 
+    /// The wiring that a device states, or else that of another device for the same hardware.
+    Optional<Primitive.Wiring> of(FenceDevice device) {
+        return device.primitive().wiring().or(() -> identifyingAddress(device).map(wiringByAddress::get));
+    }
+
     Power power() {
         return power;
     }
@@ -75,7 +82,7 @@ public final class FenceWiring {
 
     /// The PDU that a device switches: the one it is wired to, or else the one with its address.
     public Optional<Pdu> pdu(FenceDevice device) {
-        return topology.find(device.primitive().wiring().flatMap(Primitive.Wiring::unit), Pdu.class)
+        return topology.find(of(device).flatMap(Primitive.Wiring::unit), Pdu.class)
                 .or(() -> identifyingAddress(device).map(pdusByAddress::get));
     }
 
@@ -128,7 +135,7 @@ public final class FenceWiring {
     /// How the unit that fences a node is connected: as the device says, else like the PDU, else like the management
     /// controller of the node's host. Empty: not known.
     public Optional<Port> port(FenceDevice device, Node node) {
-        return device.primitive().wiring().flatMap(Primitive.Wiring::port).or(() -> switch (device.agent()) {
+        return of(device).flatMap(Primitive.Wiring::port).or(() -> switch (device.agent()) {
             case OUTLET -> pdu(device).flatMap(Pdu::port);
             case CONTROLLER -> topology.find(node.machine(), Host.class).flatMap(Host::bmcPort);
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> unitPort(device);
@@ -136,7 +143,7 @@ public final class FenceWiring {
     }
 
     private Optional<Port> unitPort(FenceDevice device) {
-        return topology.find(device.primitive().wiring().flatMap(Primitive.Wiring::unit), Machine.class)
+        return topology.find(of(device).flatMap(Primitive.Wiring::unit), Machine.class)
                 .flatMap(machine -> machine.ports().stream().findFirst());
     }
 

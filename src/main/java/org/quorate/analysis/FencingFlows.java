@@ -40,7 +40,7 @@ final class FencingFlows {
     }
 
     private Optional<Endpoint> destination(FenceDevice device, Node target) {
-        Optional<Primitive.Wiring> wiring = device.primitive().wiring();
+        Optional<Primitive.Wiring> wiring = facts.fencePaths().wiring().of(device);
         Optional<Endpoint> unit = wiring.flatMap(Primitive.Wiring::unit).map(Part::of).or(() -> unit(device, target)).map(endpoints::of)
                 .map(known -> address(device).map(address -> endpoints.at(known, address)).orElse(known))
                 .or(() -> address(device).map(endpoints::at));

@@ -61,10 +61,9 @@ final class Fen51NotByOneSource implements Rule {
         Map<FenceDevice, List<Node>> only = new LinkedHashMap<>();
         facts.nodes().all().stream()
                 .filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && !facts.fencing().isByWatchdog(node))
-                .filter(node -> facts.fencing().levels(node.name()).isEmpty()).forEach(node -> {
+                .forEach(node -> {
                     List<FenceDevice> devices = facts.fencing().covering(node.name()).toList();
-                    if (devices.size() == 1 && devices.getFirst().agent() == FenceAgent.OUTLET
-                            && facts.fencePaths().wiring().pdu(devices.getFirst()).isEmpty()) {
+                    if (areForOnePdu(devices) && facts.fencePaths().wiring().pdu(devices.getFirst()).isEmpty()) {
                         only.computeIfAbsent(devices.getFirst(), _ -> new ArrayList<>()).add(node);
                     }
                 });
@@ -73,6 +72,11 @@ final class Fen51NotByOneSource implements Rule {
                         Names.listed(entry.getValue().stream().map(Node::name).toList(), 3), entry.getKey().name()),
                         Stream.concat(Stream.of(entry.getKey().primitive().id()), entry.getValue().stream().map(Node::element)).toList())
                         .because(IMPACT).withCase("other"));
+    }
+
+    private static boolean areForOnePdu(List<FenceDevice> devices) {
+        return devices.stream().allMatch(device -> device.agent() == FenceAgent.OUTLET)
+                && devices.stream().map(device -> device.endpoint().orElse(device.name())).distinct().count() == 1;
     }
 
     /// the smallest thing without which a node goes on running and can no longer be fenced

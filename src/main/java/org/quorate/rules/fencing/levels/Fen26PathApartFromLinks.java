@@ -1,10 +1,14 @@
 package org.quorate.rules.fencing.levels;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
@@ -48,6 +52,18 @@ final class Fen26PathApartFromLinks implements Rule {
         return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.CLUSTER_NETWORK)).map(row -> problem(facts, row));
     }
 
+    /// Levels or devices that contact the same hardware count once.
+    private static long distinctWays(Facts facts, FencingMatrix.ByDevice row) {
+        return row.possible().stream()
+                .map(way -> way.devices().stream().map(device -> hardware(facts, device, row.node())).collect(Collectors.toSet()))
+                .distinct().count();
+    }
+
+    private static List<String> hardware(Facts facts, String name, Node node) {
+        return facts.fencing().device(name).flatMap(device -> facts.flows().fencing(node, device, node))
+                .map(flow -> flow.destinations().stream().map(Endpoint::name).toList()).orElse(List.of(name));
+    }
+
     /// an error when there is but one link and one way
     private static Problem problem(Facts facts, FencingMatrix.ByDevice row) {
         String users = row.node().isClusterNode() ? "All corosync links and fence devices" : "The remote connection and all fence devices";
@@ -57,7 +73,7 @@ final class Fen26PathApartFromLinks implements Rule {
                 .filter(reason -> reason.cause() == Cause.CLUSTER_NETWORK)
                 .map(Verdict.Reason::text).distinct().map(text -> "Fencing works only if " + text + ".")
                 .reduce(problem, Problem::because, (first, _) -> first);
-        boolean only = facts.topology().cluster().corosync().links().size() == 1 && row.possible().size() == 1;
+        boolean only = facts.topology().cluster().corosync().links().size() == 1 && distinctWays(facts, row) == 1;
         return only ? explained.as(Severity.ERROR) : explained;
     }
 }

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
+import org.quorate.model.Primitive;
 import org.quorate.rules.RuleVerdict;
 
 class Fen51NotByOneSourceTest {
@@ -32,6 +33,28 @@ class Fen51NotByOneSourceTest {
     @Test
     void theControllerDrawsFromBoth() {
         RuleVerdict.of(rule, onTwoFeeds()).findsNothing();
+    }
+
+    @Test
+    void aSecondDeviceForTheSamePduIsNoSecondSource() {
+        RuleVerdict.of(rule, withTwoPduDevices("10.8.0.9")).finds(on("pdu", "node1", "node2").ofCase("other"));
+        RuleVerdict.of(rule, withTwoPduDevices("10.8.0.9").level("node1", 1, "pdu").level("node1", 2, "again"))
+                .finds(on("pdu", "node1", "node2").ofCase("other"));
+        RuleVerdict.of(rule, withTwoPduDevices("10.8.0.10")).findsNothing();
+    }
+
+    @Test
+    void aSecondDeviceAtTheSameAddressNeedsTheSamePower() {
+        Primitive.Wiring wiring = new Primitive.Wiring(Optional.empty(), Optional.of(Designs.id("pdu-a")), Optional.empty());
+        Designs design = onTwoFeeds().change(Primitive.class, "fence-node1", device -> device.withWiring(Optional.of(wiring)))
+                .param("fence-node1", "ip", "10.8.0.1").fence("again", "fence_ipmilan", "node1").param("again", "ip", "10.8.0.1");
+
+        RuleVerdict.of(rule, design).finds(on("pdu-a", "node1").ofCase("bmc"));
+    }
+
+    private static Designs withTwoPduDevices(String secondAddress) {
+        return Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2").param("pdu", "ip", "10.8.0.9")
+                .fence("again", "fence_apc_snmp", "node1", "node2").param("again", "ip", secondAddress);
     }
 
     @Test
