@@ -218,20 +218,24 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     /// Objects with the same new values share a sentence. So do many objects with different values for the same options.
     private static List<Instruction> ofSettings(List<ObjectChange> settings) {
         List<Instruction> sentences = new ArrayList<>();
-        for (List<ObjectChange> sameOptions : Groups.of(settings, change -> List.of(change.key().type(), optionNames(change.values())))) {
+        for (List<ObjectChange> sameOptions : Groups.of(settings, change -> List.of(change.key().type(), optionNames(values(change))))) {
             List<List<ObjectChange>> sameValues =
-                    Groups.of(sameOptions, change -> change.values().stream().map(ValueChange::after).toList());
+                    Groups.of(sameOptions, change -> values(change).stream().map(ValueChange::after).toList());
             if (sameValues.size() > 2) {
-                String text = "Change %s %s".formatted(optionNames(sameOptions.getFirst().values()), place("of", sameOptions));
+                String text = "Change %s %s".formatted(optionNames(values(sameOptions.getFirst())), place("of", sameOptions));
                 sentences.add(about(text, sameOptions));
                 continue;
             }
             for (List<ObjectChange> alike : sameValues) {
-                ofValues(alike.getFirst().values(), place("on", alike), place("from", alike)).forEach(text -> sentences.add(about(text,
+                ofValues(values(alike.getFirst()), place("on", alike), place("from", alike)).forEach(text -> sentences.add(about(text,
                         alike)));
             }
         }
         return sentences;
+    }
+
+    private static List<ValueChange> values(ObjectChange change) {
+        return ChangedIntervals.paired(change.values());
     }
 
     private static String place(String preposition, List<ObjectChange> alike) {

@@ -163,8 +163,8 @@ public final class ConfigurationValues {
         String name = Optional.ofNullable(values.remove("name")).orElse("");
         values.putIfAbsent("timeout", "not set");
         values.replaceAll((_, value) -> seconds(value));
-        return Stream.of(name, role, every.equals("0s") ? "" : "every " + every).filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(" ")) + " ";
+        String action = Stream.of(name, role).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+        return every.equals("0s") ? action + " " : new ValueKey.Recurring(action, every).scope();
     }
 
     /// Times that are the same are written the same.
