@@ -2,9 +2,14 @@ package org.quorate.advice;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.advice.ChangedDesign.Change;
+import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 
 /// Takes back the changes of a step that its later changes have made needless, such as a move that only shifted a weakness.
@@ -36,13 +41,25 @@ record NeedlessChanges(AdviceProof proof, List<Symptom> symptoms) {
         return !change.cure().enablesOthers() && change.candidates().stream().allMatch(each -> each.manualWork().isEmpty());
     }
 
-    /// Returns empty if the change does more than alter existing objects, or if a later change alters them again.
+    /// Returns empty if the change does more than alter objects and make [#freeAdditions], or if a later change alters them again.
     private static Optional<Edit> reversal(Design before, Design after, Design finished) {
         List<Element> altered = before.topology().all(Element.class)
                 .filter(old -> !after.topology().find(old.id()).equals(Optional.of(old))).toList();
-        Edit reversal = Edit.put("Reverse a needless change", altered);
-        boolean isUntouched = altered.stream().allMatch(old -> after.topology().find(old.id()).equals(finished.topology().find(old.id())));
-        return Optional.of(reversal).filter(_ -> !altered.isEmpty() && isUntouched && reversal.apply(after).equals(before));
+        List<ElementId> added = freeAdditions(before, after);
+        List<ElementId> touched = Stream.concat(altered.stream().map(Element::id), added.stream()).toList();
+        Edit reversal = Edit.put("Reverse a needless change", altered).then(Edit.remove("", added));
+        boolean isUntouched = touched.stream().allMatch(id -> after.topology().find(id).equals(finished.topology().find(id)));
+        return Optional.of(reversal).filter(_ -> !touched.isEmpty() && isUntouched && reversal.apply(after).equals(before));
+    }
+
+    /// Returns the new constraints and resources. A fence device is never needless: it fences sooner than the levels behind it.
+    static List<ElementId> freeAdditions(Design before, Design after) {
+        return after.topology().all(Element.class).filter(each -> before.topology().find(each.id()).isEmpty())
+                .filter(each -> each instanceof Constraint || (each instanceof Resource && !isFenceDevice(each))).map(Element::id).toList();
+    }
+
+    private static boolean isFenceDevice(Element element) {
+        return element instanceof Primitive primitive && primitive.isFenceDevice();
     }
 
     private Optional<Step> with(Edit reversal, Step step) {

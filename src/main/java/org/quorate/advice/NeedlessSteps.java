@@ -23,7 +23,7 @@ final class NeedlessSteps {
             Advice step = steps.get(i);
             Design finished = steps.getLast().after().design();
             boolean buys = cost(step, step) > 0;
-            if (buys ? isCuredWithoutHardware(step, finished) : isReworked(step, finished)) {
+            if (buys ? isCuredWithoutHardware(step, finished) : isReworked(step, finished) || isCuredWithoutAdditions(step, finished)) {
                 suspected.add(step);
             }
         }
@@ -49,8 +49,17 @@ final class NeedlessSteps {
                 restored.add(earlier.get());
             }
         }
-        Design without = Edit.put("", restored).then(Edit.remove("", bought)).apply(finished);
-        Facts facts = step.before().after(without).facts();
+        return isCuredIn(Edit.put("", restored).then(Edit.remove("", bought)).apply(finished), step);
+    }
+
+    private static boolean isCuredWithoutAdditions(Advice step, Design finished) {
+        List<ElementId> added = NeedlessChanges.freeAdditions(step.before().design(), step.after().design()).stream()
+                .filter(finished.topology().elements()::contains).toList();
+        return !added.isEmpty() && isCuredIn(Edit.remove("", added).apply(finished), step);
+    }
+
+    private static boolean isCuredIn(Design design, Advice step) {
+        Facts facts = step.before().after(design).facts();
         return step.weakness().symptoms().stream().allMatch(symptom -> symptom.replay(facts).isEmpty());
     }
 
