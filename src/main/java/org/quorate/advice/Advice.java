@@ -2,7 +2,6 @@ package org.quorate.advice;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -20,15 +19,9 @@ import org.quorate.simulate.safety.Price;
 public record Advice(Weakness weakness, List<String> changes, Edit cure, Optional<ElementId> element, Promise promise, AdvicePrice price,
         CheckedDesign before, CheckedDesign after) implements Proposal {
 
-    /// Unsafe advice is given only if no safe change was found.
+    /// Unsafe advice is given only if no safe change was found. The later steps of a [Plan] may remove its danger.
     public boolean isUnsafe() {
         return price.drawbacks().stream().anyMatch(Price::isUnsafe);
-    }
-
-    Advice without(Predicate<Price> isVoid) {
-        AdvicePrice lower = new AdvicePrice(price.purchases(), price.interruptions(), price.manualWork(),
-                price.drawbacks().stream().filter(isVoid.negate()).toList(), price.remainingHarm());
-        return new Advice(weakness, changes, cure, element, promise, lower, before, after);
     }
 
     /// Words the difference between its two designs.

@@ -71,7 +71,7 @@ final class ClosingSteps {
             }
             takeFirstChoices();
         }
-        return new Plan(Planner.withoutPassingHarm(proposals, start, current), true);
+        return new Plan(proposals, true);
     }
 
     private void add(Advice step) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Lazy;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.safety.ChangeGuard;
@@ -44,6 +45,7 @@ final class FinalEdit {
     private final Instructions whole;
     /// The difference that each piece of advice makes by itself.
     private final List<Instructions> own;
+    private final Lazy<List<Price>> wholePrices = new Lazy<>(() -> pricesUpTo(finished()));
     private final List<Part> parts;
 
     /// @param advice at least one piece, each for the result of the one before
@@ -94,8 +96,17 @@ final class FinalEdit {
     }
 
     String label() {
-        return label(parts.stream().flatMap(part -> part.instructions().all().stream()).toList(),
-                advice.stream().anyMatch(Advice::isUnsafe));
+        return label(parts.stream().flatMap(part -> part.instructions().all().stream()).toList(), isUnsafe());
+    }
+
+    boolean isUnsafe() {
+        return parts.stream().anyMatch(part -> !part.dangers().isEmpty());
+    }
+
+    /// Returns the dangers that a part adds, and that only a later part removes.
+    List<Price> passingDangers(Part part) {
+        boolean hasAny = part != parts.getLast() && prices(part.advice()).anyMatch(this::isPassing);
+        return hasAny ? pricesUpTo(part.advice().getLast().after()).stream().filter(this::isPassing).toList() : List.of();
     }
 
     private static String label(List<String> instructions, boolean isUnsafe) {
@@ -126,15 +137,27 @@ final class FinalEdit {
         return List.copyOf(result);
     }
 
-    /// If a later step changes the work of an earlier one, only the finished design tells what is worse afterwards. An unsafe step keeps
-    /// its warning, because it can be applied without the later ones.
+    /// If a later step changes the work of an earlier one, only the finished design tells what is worse afterwards.
     private List<Price> drawbacks(List<Advice> members, boolean isLast) {
-        Stream<Price> ofSteps = members.stream().flatMap(each -> each.price().drawbacks().stream());
+        Stream<Price> ofSteps = prices(members).filter(price -> !isPassing(price));
         boolean hasEarlierDrawbacks = advice.subList(0, advice.size() - 1).stream().anyMatch(each -> !each.price().drawbacks().isEmpty());
         if (!hasEarlierDrawbacks || own.stream().allMatch(step -> whole.all().containsAll(step.all()))) {
             return ofSteps.toList();
         }
-        List<Price> ofPlan = isLast ? ChangeGuard.ofAdvice(start(), start(), finished()).prices() : List.of();
+        List<Price> ofPlan = isLast ? wholePrices.get() : List.of();
         return Stream.concat(ofSteps.filter(Price::isUnsafe), ofPlan.stream().filter(price -> !price.isUnsafe())).toList();
+    }
+
+    private boolean isPassing(Price price) {
+        return price.isUnsafe() && advice.subList(0, advice.size() - 1).stream().anyMatch(Advice::isUnsafe)
+                && wholePrices.get().stream().noneMatch(lasting -> lasting.kind() == price.kind());
+    }
+
+    private List<Price> pricesUpTo(CheckedDesign design) {
+        return ChangeGuard.ofAdvice(start(), start(), design).prices();
+    }
+
+    private static Stream<Price> prices(List<Advice> members) {
+        return members.stream().flatMap(each -> each.price().drawbacks().stream());
     }
 }

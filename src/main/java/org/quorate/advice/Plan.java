@@ -46,8 +46,9 @@ public final class Plan {
         return proposals.stream().filter(Advice.class::isInstance).map(Advice.class::cast).toList();
     }
 
+    /// Whether the finished design keeps the danger of a step.
     public boolean isUnsafe() {
-        return advice().stream().anyMatch(Advice::isUnsafe);
+        return advice().stream().anyMatch(Advice::isUnsafe) && finalEdit.get().orElseThrow().isUnsafe();
     }
 
     /// Returns the entries to show after the [#summary].

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
-import org.quorate.simulate.safety.Price;
 
 /// Treats the weaknesses of a design in turn, and judges the steps as a whole.
 record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search search) {
@@ -63,25 +61,11 @@ record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search sear
             }
             progress.accept(new Plan(List.copyOf(proposals), open.isEmpty()));
         }
-        return new Plan(withoutPassingHarm(proposals, start, current), open.isEmpty());
+        return new Plan(proposals, open.isEmpty());
     }
 
     /// Returns the searches that found nothing, but may succeed on the design that later steps have left.
     private static List<Proposal> failedBeforeAdvice(List<Proposal> proposals) {
         return proposals.reversed().stream().dropWhile(NoAdvice.class::isInstance).filter(NoAdvice.class::isInstance).toList();
-    }
-
-    /// A failure that gets worse only until a later step is no price of the plan.
-    static List<Proposal> withoutPassingHarm(List<Proposal> proposals, CheckedDesign start, CheckedDesign finished) {
-        boolean hasHarm = proposals.stream().anyMatch(each -> each instanceof Advice step && step.after() != finished
-                && step.price().drawbacks().stream().anyMatch(Planner::isWorseFailure));
-        if (!hasHarm || ChangeGuard.ofAdvice(start, start, finished).prices().stream().anyMatch(Price::isUnsafe)) {
-            return List.copyOf(proposals);
-        }
-        return proposals.stream().map(each -> each instanceof Advice step ? step.without(Planner::isWorseFailure) : each).toList();
-    }
-
-    private static boolean isWorseFailure(Price price) {
-        return price.kind() == Price.Kind.WORSE_FAILURE;
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// Words one step of a plan.
 record StepText(FinalEdit edit, Part part) {
@@ -30,6 +31,7 @@ record StepText(FinalEdit edit, Part part) {
             lines.add(new Line(Role.CHANGE, instruction + (unsafe.contains(instruction) ? FinalEdit.UNSAFE_MARK : "") + "."));
         }
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
+        detail("Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
         detail("Result", Stream.of(result()), lines);
         List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),

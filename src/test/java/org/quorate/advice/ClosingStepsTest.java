@@ -49,8 +49,13 @@ class ClosingStepsTest {
     /// Enabling fencing makes the failure of the switch worse, but only until the step for FEN-26.
     @Test
     void aPassingHarmIsNoPriceAndMemoryComesWithAPlacementStrategy() throws IOException {
-        CheckedDesign result = finished(Advise.goals(DraftCase.read("full-hosts-without-fencing")));
+        Design draft = DraftCase.read("full-hosts-without-fencing");
+        Plan plan = Advise.goals(draft);
 
-        assertThat(result.facts().capacity().isByUtilization()).isTrue();
+        assertThat(finished(plan).facts().capacity().isByUtilization()).isTrue();
+        assertThat(plan.edit().orElseThrow().apply(draft).info().outside()).noneMatch(task -> task.startsWith("Risk:"));
+        assertThat(plan.remarks()).anyMatch(line -> line.startsWith("Unsafe without the later steps: "));
+        Plan half = new Plan(plan.advice().stream().takeWhile(step -> step.weakness().errors().isEmpty()).toList(), true);
+        assertThat(half.edit().orElseThrow().apply(draft).info().outside()).anyMatch(task -> task.startsWith("Risk:"));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.compose.fencing.SbdDiskFencing;
 import org.quorate.model.Design;
@@ -15,6 +16,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// The text and the tasks of a plan describe its finished design. The steps are given, so that they do not depend on the search.
 @Tag("wording")
@@ -41,10 +43,14 @@ class FinalEditTest {
     private final List<Advice> steps = new ArrayList<>();
 
     private Design step(Design result, Assumed... assumed) {
+        return step(result, List.of(), assumed);
+    }
+
+    private Design step(Design result, List<Price> drawbacks, Assumed... assumed) {
         CheckedDesign before = steps.isEmpty() ? start : steps.getLast().after();
         steps.add(new Advice(weakness, List.of(), Edit.of("Change", _ -> result).assuming(List.of(assumed)), Optional.empty(),
                 new Promise("It works.", List.of(), List.of(), List.of(), true, Optional.empty()),
-                new AdvicePrice(List.of(), List.of(), List.of("Do the work of step %d.".formatted(steps.size() + 1)), List.of(),
+                new AdvicePrice(List.of(), List.of(), List.of("Do the work of step %d.".formatted(steps.size() + 1)), drawbacks,
                         Optional.empty()),
                 before, before.after(result)));
         return result;
@@ -104,6 +110,23 @@ class FinalEditTest {
         step(SbdDiskFencing.added(larger, List.of("/dev/sdb"), List.of("n1", "n2", "n3", "n4", "n5", "n6")));
 
         assertThat(changes().getLast()).anyMatch(text -> text.startsWith("Fence all cluster nodes and n6 through the SBD disk"));
+    }
+
+    @Test
+    void anUnsafeStepLosesItsWarningOnlyIfALaterOneReplacesIt() {
+        Design larger = step(GoalCases.parsed(DRAFT.replace("name: n1..n5", "name: n1..n6").replace("resources: [",
+                "resources: [{primitive: n6, agent: \"ocf:pacemaker:remote\"}, ")));
+        Design diskless = new FencingBuilder(larger).addWatchdog(Facts.of(larger.topology()).nodes().all()).build();
+        step(diskless, List.of(new Price(Price.Kind.REMOTE_WATCHDOG, "n6 can keep running.", Optional.empty(), Optional.empty())));
+        Design tidied = step(diskless.withTopology(diskless.topology().withCluster(diskless.topology().cluster().withName("store"))));
+        assertThat(new Plan(steps, true).isUnsafe()).isTrue();
+        assertThat(tasks()).anyMatch(task -> task.startsWith("Risk: n6 can keep running."));
+
+        step(SbdDiskFencing.added(tidied, List.of("/dev/sdb"), List.of("n1", "n2", "n3", "n4", "n5", "n6")));
+
+        assertThat(new Plan(steps, true).isUnsafe()).isFalse();
+        assertThat(tasks()).noneMatch(task -> task.startsWith("Risk:"));
+        assertThat(changes().toString()).doesNotContain("unsafe");
     }
 
     @Test

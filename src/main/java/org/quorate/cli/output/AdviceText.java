@@ -41,7 +41,8 @@ public record AdviceText(TextOutput out) {
     public void printDifference(Plan applied, List<PlanStep> shown) {
         List<Proposal.Line> known = shown.stream().flatMap(step -> step.lines().stream()).toList();
         List<Proposal.Line> changes = applied.steps().stream().flatMap(step -> step.lines().stream())
-                .filter(line -> line.role() == Proposal.Role.CHANGE && !known.contains(line)).toList();
+                .filter(line -> line.role() == Proposal.Role.CHANGE || line.role() == Proposal.Role.WARNING)
+                .filter(line -> !known.contains(line)).toList();
         if (!changes.isEmpty()) {
             out.paragraph();
             out.line("You applied only a part of the plan, so these changes differ from its text:");
