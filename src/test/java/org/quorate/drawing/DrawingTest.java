@@ -71,9 +71,12 @@ class DrawingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {2, 1, 0.75, 0.6, 0.4, 0.3, 0.26})
+    @ValueSource(doubles = {2, 1, 0.75, 0.6, 0.4, 0.3, 0.26, 0.2})
     void noTextReachesBeyondItsBox(double zoom) {
-        DisplayList list = drawing(sample()).list(View.at(zoom), LinkSet.NONE);
+        Drawing drawing = drawing(sample());
+        DisplayList list = drawing.list(View.at(zoom), LinkSet.NONE);
+        // Below its least zoom, the smallest overview only shrinks.
+        double drawnZoom = zoom < 0.26 ? drawing.scene().seen(View.at(zoom)).view().zoom() : zoom;
         list.groups().stream().filter(group -> group.layer() != Group.Layer.MARKS).forEach(group -> group.shapes().stream()
                 .filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast).forEach(text -> {
                     double width = FONTS.width(text.text(), text.font());
@@ -84,7 +87,7 @@ class DrawingTest {
                     };
                     assertThat(left).as(text.text()).isGreaterThanOrEqualTo(group.bounds().x());
                     assertThat(left + width).as(text.text()).isLessThanOrEqualTo(group.bounds().right());
-                    assertThat(text.font().size() * zoom).isGreaterThanOrEqualTo(9.49);
+                    assertThat(text.font().size() * drawnZoom).as(text.text()).isGreaterThanOrEqualTo(9.49);
                 }));
     }
 
