@@ -48,19 +48,31 @@ record ListShape(List<Member> members, Set<String> same) {
     /// @param others which of them are there in the other design, too
     Map<Integer, Mapping> ranges(List<Node> items, List<Node> others, boolean isOld) {
         Map<Integer, Mapping> ranges = new HashMap<>();
-        Set<String> both = others.stream().map(ShortForms::label).collect(Collectors.toSet());
+        Map<String, Node> both = others.stream().collect(Collectors.toMap(ShortForms::label, item -> item, (first, _) -> first));
         for (int i = 0; i < members.size(); i++) {
             Member member = members.get(i);
             Set<String> own = member.elements().stream().map(ElementId::value).collect(Collectors.toSet());
             List<Mapping> left =
-                    items.stream().filter(item -> own.contains(ShortForms.label(item)) && both.contains(ShortForms.label(item)))
+                    items.stream().filter(item -> own.contains(ShortForms.label(item)) && both.containsKey(ShortForms.label(item)))
                             .map(Mapping.class::cast).toList();
             if (member.isRange() && !same.containsAll(own) && isInOrder(left.stream().map(ShortForms::label).toList(), items)) {
                 int place = i;
-                member.joined(left, isOld).ifPresent(range -> ranges.put(place, range));
+                member.joined(withoutUnwritten(left, both, member), isOld).ifPresent(range -> ranges.put(place, range));
             }
         }
         return ranges;
+    }
+
+    /// Omits the keys that the range does not specify and that have not changed. `{n}` need not fit them, as in `machine: node01`.
+    private static List<Mapping> withoutUnwritten(List<Mapping> items, Map<String, Node> others, Member range) {
+        Set<String> needed = new HashSet<>(range.written().names());
+        for (Mapping item : items) {
+            Mapping other = (Mapping) others.getOrDefault(ShortForms.label(item), NOTHING);
+            Stream.concat(item.names().stream(), other.names().stream()).filter(key -> !item.value(key).equals(other.value(key)))
+                    .forEach(needed::add);
+        }
+        return items.stream().map(item -> item.withEntries(item.entries().stream().filter(entry -> needed.contains(entry.name())).toList()))
+                .toList();
     }
 
     /// The elements of ranges that one range no longer says, because they have changed or have left their places.

@@ -297,8 +297,7 @@ record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set
 
     /// The labels of items that are the same in both.
     private static Set<String> unchanged(Mapping old, Mapping next) {
-        Map<String, Node> before = new HashMap<>();
-        eachItem(old, item -> before.put(label(item), item));
+        Map<String, Node> before = itemsByLabel(old);
         Set<String> same = new HashSet<>();
         eachItem(next, item -> {
             if (item.equals(before.get(label(item)))) {
@@ -306,6 +305,12 @@ record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set
             }
         });
         return same;
+    }
+
+    static Map<String, Node> itemsByLabel(Mapping tree) {
+        Map<String, Node> items = new HashMap<>();
+        eachItem(tree, item -> items.put(label(item), item));
+        return items;
     }
 
     private static void eachItem(Mapping tree, java.util.function.Consumer<Node> action) {

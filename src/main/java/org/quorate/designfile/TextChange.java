@@ -48,10 +48,17 @@ final class TextChange {
         if (old.version() < FormatVersion.LEAST) {
             return Optional.empty();
         }
-        if (DesignText.tree(old.design(), FormatVersion.LEAST).equals(DesignText.tree(next, FormatVersion.LEAST))) {
+        Mapping present = DesignText.tree(old.design(), FormatVersion.LEAST);
+        Mapping wanted = DesignText.tree(next, FormatVersion.LEAST);
+        if (present.equals(wanted)) {
             return Optional.of(text);
         }
         int version = version(old);
+        return FewerDefaults.in(old, present, wanted).flatMap(TextChange::parsed).flatMap(fewer -> in(fewer, version))
+                .or(() -> in(old, version));
+    }
+
+    private Optional<String> in(DesignText.Parsed old, int version) {
         Optional<String> withFewerMethods = areDevicesFollowing ? Optional.empty() : withFewerMethods(old, version);
         if (withFewerMethods.isPresent()) {
             return withFewerMethods;

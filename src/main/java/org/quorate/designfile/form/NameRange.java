@@ -2,6 +2,7 @@ package org.quorate.designfile.form;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.designfile.yaml.Node;
@@ -20,7 +21,7 @@ record NameRange(String text, NameSpan span) {
     /// what stands for the number in an item
     static final Pattern NUMBER = Pattern.compile("\\{n(?:\\+([0-9]{1,6}))?\\}");
 
-    private static final Pattern GROWING = Pattern.compile("0|[1-9][0-9]{0,5}");
+    private static final Pattern GROWING = Pattern.compile("(0*)(0|[1-9][0-9]{0,5})");
 
     static Optional<NameRange> in(String text) {
         return NameSpan.parse(text).map(span -> new NameRange(text, span));
@@ -127,15 +128,17 @@ record NameRange(String text, NameSpan span) {
                 joined.append(parts.getFirst());
                 continue;
             }
-            if (!GROWING.matcher(parts.getFirst()).matches()) {
+            Matcher start = GROWING.matcher(parts.getFirst());
+            if (!start.matches()) {
                 return Optional.empty();
             }
-            int more = Integer.parseInt(parts.getFirst()) - first();
+            String zeros = start.group(1);
+            int more = Integer.parseInt(start.group(2)) - first();
             if (more < 0
-                    || !parts.equals(IntStream.rangeClosed(first(), last()).mapToObj(number -> Integer.toString(number + more)).toList())) {
+                    || !parts.equals(IntStream.rangeClosed(first(), last()).mapToObj(number -> zeros + (number + more)).toList())) {
                 return Optional.empty();
             }
-            joined.append(more == 0 ? "{n}" : "{n+" + more + "}");
+            joined.append(zeros).append(more == 0 ? "{n}" : "{n+" + more + "}");
         }
         return Optional.of(joined.toString());
     }
