@@ -1,5 +1,6 @@
 package org.quorate.app;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.Scene;
@@ -21,6 +22,7 @@ import org.quorate.app.edit.MachineCommands;
 import org.quorate.app.edit.PowerCard;
 import org.quorate.app.edit.Wizards;
 import org.quorate.app.files.FileCommands;
+import org.quorate.app.files.Opened;
 import org.quorate.app.mode.lesson.LessonMaker;
 import org.quorate.app.mode.present.Presentation;
 import org.quorate.app.panel.fencing.FencingCommand;
@@ -103,7 +105,8 @@ final class CommandBindings {
         actions.bind(Command.PLAN,
                 () -> new PlanChoice(dialogs, parts.program().themes().themeProperty(), work.tasks(), work.checker()).ask()
                         .ifPresent(commands::begin));
-        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(commands::beginWithSample));
+        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask()
+                .ifPresent(design -> commands.beginWithSample(Opened.fresh(design, List.of()))));
     }
 
     private void bindEditing() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.app.files.FileCommands;
+import org.quorate.app.files.Opened;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.mode.lesson.LessonCards;
 import org.quorate.app.welcome.WelcomePage;
@@ -38,7 +39,7 @@ final class StartPage {
 
     private WelcomePage make() {
         WelcomePage made = new WelcomePage(work.actions(), this::recent, program.portraits(), program.themes().themeProperty(),
-                new WelcomePage.Choices(open, files::beginWithSample, this::find, this::forget));
+                new WelcomePage.Choices(open, sample -> files.beginWithSample(Opened.copyOf(sample)), this::find, this::forget));
         made.add(new LessonCards(program.attempts(), work.tasks(), learn));
         return made;
     }

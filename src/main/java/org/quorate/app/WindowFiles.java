@@ -11,6 +11,7 @@ import javafx.stage.Window;
 import org.quorate.app.files.DiskWatch;
 import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.ImportMemory;
+import org.quorate.app.files.Opened;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.files.recovery.Autosave;
 import org.quorate.app.files.recovery.RecoveryOffer;
@@ -63,9 +64,9 @@ final class WindowFiles implements FileCommands.Watcher {
 
     /// Returns new menu items that open the samples.
     List<MenuItem> samples() {
-        return Sample.menuItems(design -> {
+        return Sample.menuItems(sample -> {
             Typing.end(stage.getScene());
-            commands.beginWithSample(design);
+            commands.beginWithSample(Opened.copyOf(sample));
         });
     }
 

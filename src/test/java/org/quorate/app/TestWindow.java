@@ -43,6 +43,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.OpenFiles;
+import org.quorate.app.files.Opened;
 import org.quorate.app.files.recovery.RecoveryFolder;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.settings.Settings;
@@ -311,7 +312,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     /// Begins with a sample, as the welcome page does.
     public void beginWithSample(Design sample) {
-        Frames.after(() -> window.files().commands().beginWithSample(sample));
+        Frames.after(() -> window.files().commands().beginWithSample(Opened.fresh(sample, List.of())));
     }
 
     public static Design read(Path file) {

@@ -148,9 +148,9 @@ public final class DesignStore {
     }
 
     /// Begins with a sample or template, which needs no saving until it is edited.
-    public void beginWithSample(Design design) {
-        begin(design);
-        origin = Optional.of(design.title().strip()).filter(title -> !title.isEmpty());
+    public void beginWithSample(Opened sample) {
+        open(sample);
+        origin = Optional.of(sample.design().title().strip()).filter(title -> !title.isEmpty());
         session.markReproducible();
         listeners.forEach(Runnable::run);
     }

@@ -122,9 +122,9 @@ public final class FileCommands {
     }
 
     /// The same for a sample or template.
-    public void beginWithSample(Design design) {
+    public void beginWithSample(Opened sample) {
         if (mayLeave()) {
-            store.beginWithSample(design);
+            store.beginWithSample(sample);
         }
     }
 

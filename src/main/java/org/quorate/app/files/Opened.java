@@ -60,6 +60,11 @@ public record Opened(Design design, Optional<Path> path, Optional<FileState> sta
                 found.last().problems());
     }
 
+    /// A copy of a text that is in no file yet. Saving keeps its comments and short forms.
+    public static Opened copyOf(DesignText.Parsed text) {
+        return new Opened(text.design(), Optional.empty(), Optional.empty(), text.comments(), text.followingDevices(), List.of());
+    }
+
     /// A design that is in no file yet.
     public static Opened fresh(Design design, List<FileProblem> remarks) {
         return new Opened(design, Optional.empty(), Optional.empty(), Comments.NONE, FollowingDevices.NONE, remarks);

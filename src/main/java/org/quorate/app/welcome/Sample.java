@@ -10,7 +10,6 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.StartButton;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.model.Design;
 import org.quorate.text.DataFile;
 import org.quorate.text.Identifiers;
 
@@ -36,28 +35,29 @@ public enum Sample {
     /// Returns an item for each sample.
     ///
     /// @param begin receives a copy of the chosen one
-    public static List<MenuItem> menuItems(Consumer<Design> begin) {
+    public static List<MenuItem> menuItems(Consumer<DesignText.Parsed> begin) {
         List<MenuItem> items = new ArrayList<>();
         for (Sample sample : values()) {
             MenuItem item = new MenuItem(sample.title);
-            item.setOnAction(_ -> begin.accept(sample.design()));
+            item.setOnAction(_ -> begin.accept(sample.read()));
             items.add(item);
         }
         return items;
     }
 
     /// Returns a button for the start page.
-    Button button(Consumer<Design> begin) {
+    Button button(Consumer<DesignText.Parsed> begin) {
         Button button = new StartButton(new FontIcon("mdi2f-file-tree-outline"), title, summary, Labels.of("Open", "start-detail"),
-                () -> begin.accept(design()));
+                () -> begin.accept(read()));
         button.setId("welcome-sample-" + Identifiers.of(this));
         button.setAccessibleText(title + ", " + summary);
         return button;
     }
 
-    private Design design() {
+    /// Omits the path of the schema, which is wrong wherever the user saves the copy.
+    private DesignText.Parsed read() {
         try {
-            return DesignText.parse(resource, DataFile.text(Sample.class, resource)).design();
+            return DesignText.parse(resource, DataFile.text(Sample.class, resource).replaceFirst("^# yaml-language-server:.*\\s+", ""));
         } catch (UnusableFileException damaged) {
             throw new IllegalStateException("The bundled sample cannot be read", damaged);
         }

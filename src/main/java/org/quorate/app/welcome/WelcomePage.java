@@ -30,7 +30,7 @@ import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.StartButton;
 import org.quorate.app.widget.theme.Theme;
-import org.quorate.model.Design;
+import org.quorate.designfile.DesignText;
 
 /// The page at the start: begin, open, import; recent designs with their pictures, and samples. A page in the window, not a dialog.
 public final class WelcomePage extends ScrollPane {
@@ -59,10 +59,10 @@ public final class WelcomePage extends ScrollPane {
     /// What the page can start besides commands.
     ///
     /// @param open   opens a file
-    /// @param begin  begins a design that is in no file yet
+    /// @param begin  begins with a copy of a sample
     /// @param find   asks where a recent file is now that is not there any more
     /// @param forget takes files out of the list of recent ones
-    public record Choices(Consumer<Path> open, Consumer<Design> begin, Consumer<Path> find, Consumer<List<Path>> forget) {
+    public record Choices(Consumer<Path> open, Consumer<DesignText.Parsed> begin, Consumer<Path> find, Consumer<List<Path>> forget) {
     }
 
     public WelcomePage(Actions actions, Supplier<List<Path>> recent, Portraits portraits, ObservableValue<Theme> theme, Choices choices) {

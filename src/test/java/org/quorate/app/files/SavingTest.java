@@ -223,6 +223,19 @@ class SavingTest {
     }
 
     @Test
+    void theSavedCopyOfASampleKeepsItsCommentsAndShortForms(TestWindow window) throws Exception {
+        Path file = window.home().resolve("mine.yaml");
+        window.open(TestWindow.threeNodes());
+        window.run(Command.CLOSE);
+        window.fire("#welcome-sample-two-nodes");
+        window.dialogs().willChoose(file);
+        window.run(Command.SAVE);
+
+        List<String> sample = Files.readAllLines(Path.of("samples/two-node-qdevice.yaml"));
+        assertThat(Files.readAllLines(file)).startsWith("quorate: 4").containsSubsequence(sample.subList(2, sample.size()));
+    }
+
+    @Test
     void anImportedDesignIsNotSavedUntilItIsInAFile(TestWindow window) throws Exception {
         String cib = new CibExporter().export(TestWindow.threeNodes(), ExportOptions.DEFAULT).text();
         window.open(Files.writeString(window.home().resolve("cib.xml"), cib));

@@ -55,7 +55,8 @@ class WelcomePageTest {
         Arrays.stream(Command.values()).forEach(command -> actions.bind(command, () -> done.add(command.id())));
         portraits = new Portraits(folder.resolve("portraits"));
         page = new WelcomePage(actions, () -> recent, portraits, new SimpleObjectProperty<>(Theme.LIGHT), new WelcomePage.Choices(
-                file -> done.add("open " + file.getFileName()), begun::add, file -> done.add("find " + file.getFileName()),
+                file -> done.add("open " + file.getFileName()), sample -> begun.add(sample.design()),
+                file -> done.add("find " + file.getFileName()),
                 recent::removeAll));
         Stages.show(stage, new Scene(page, 980, 900));
     }
@@ -80,7 +81,7 @@ class WelcomePageTest {
 
     @Test
     void eachSampleOfTheMenuOpensUnderItsTitle() {
-        List<MenuItem> items = Sample.menuItems(begun::add);
+        List<MenuItem> items = Sample.menuItems(sample -> begun.add(sample.design()));
         items.forEach(MenuItem::fire);
 
         assertThat(begun).hasSize(5).extracting(Design::title).isEqualTo(items.stream().map(MenuItem::getText).toList());
