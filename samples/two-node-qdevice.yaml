@@ -34,44 +34,22 @@ topology:
     - {name: feed-a, site: hall-1, letter: A}
     - {name: feed-b, site: hall-1, letter: B}
   pdus:
-    - name: pdu-a1
-      rack: rack-a
-      feed: feed-a
-      address: 10.0.9.201
-      port: {network: management, through: sw-m2}
-      outlets: 24
-      amperes: 16
-    - name: pdu-a2
-      rack: rack-a
-      feed: feed-b
-      address: 10.0.9.202
-      port: {network: management, through: sw-m2}
-      outlets: 24
-      amperes: 16
-    - name: pdu-b1
-      rack: rack-b
-      feed: feed-a
-      address: 10.0.9.203
-      port: {network: management, through: sw-m2}
-      outlets: 24
-      amperes: 16
-    - name: pdu-b2
-      rack: rack-b
-      feed: feed-b
-      address: 10.0.9.204
-      port: {network: management, through: sw-m2}
-      outlets: 24
-      amperes: 16
+    # The PDUs and the BMCs use different switches, so that one failed switch leaves a way to fence.
+    - defaults: {port: {network: management, through: sw-m2}, outlets: 24, amperes: 16}
+    - {name: pdu-a1, rack: rack-a, feed: feed-a, address: 10.0.9.201}
+    - {name: pdu-a2, rack: rack-a, feed: feed-b, address: 10.0.9.202}
+    - {name: pdu-b1, rack: rack-b, feed: feed-a, address: 10.0.9.203}
+    - {name: pdu-b2, rack: rack-b, feed: feed-b, address: 10.0.9.204}
   networks:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
     - {name: service, purpose: service, subnet: 10.0.2.0/24, bonded: true}
   switches:
-    - {name: sw-1, place: hall-1, networks: [ring0, service], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-2, place: hall-1, networks: [ring1, service], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-m1, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-m2, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
+    - defaults: {place: hall-1, supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-1, networks: [ring0, service]}
+    - {name: sw-2, networks: [ring1, service]}
+    - {name: sw-m1..sw-m2, networks: [management]}
   storage:
     - name: san-1
       place: hall-1
@@ -80,32 +58,24 @@ topology:
       supplies: [{source: feed-a}, {source: feed-b}]
       ports: [{network: service, through: sw-1, address: 10.0.2.241}, {network: service, through: sw-2}]
   hosts:
+    # In the defaults, {n} is the number in each host's name.
+    - defaults:
+        cores: 16
+        memory: 65536
+        hypervisor: KVM
+        watchdog: /dev/watchdog
+        controller: {address: "10.0.9.{n+10}", port: {network: management, through: sw-m1}}
+        ports:
+          - {network: ring0, through: sw-1, address: "10.0.0.{n+10}"}
+          - {network: ring1, through: sw-2, address: "10.0.1.{n+10}"}
+          - {network: service, through: sw-1, address: "10.0.2.{n+10}"}
+          - {network: service, through: sw-2}
     - name: node1
       place: rack-a
-      cores: 16
-      memory: 65536
-      hypervisor: KVM
-      watchdog: /dev/watchdog
-      controller: {address: 10.0.9.11, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-a1, outlet: 1}, {source: pdu-a2, outlet: 1}]
-      ports:
-        - {network: ring0, through: sw-1, address: 10.0.0.11}
-        - {network: ring1, through: sw-2, address: 10.0.1.11}
-        - {network: service, through: sw-1, address: 10.0.2.11}
-        - {network: service, through: sw-2}
     - name: node2
       place: rack-b
-      cores: 16
-      memory: 65536
-      hypervisor: KVM
-      watchdog: /dev/watchdog
-      controller: {address: 10.0.9.12, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-b1, outlet: 1}, {source: pdu-b2, outlet: 1}]
-      ports:
-        - {network: ring0, through: sw-1, address: 10.0.0.12}
-        - {network: ring1, through: sw-2, address: 10.0.1.12}
-        - {network: service, through: sw-1, address: 10.0.2.12}
-        - {network: service, through: sw-2}
 
 cluster:
   name: two-node
@@ -114,97 +84,58 @@ cluster:
     links: [{number: 0, network: ring0}, {number: 1, network: ring1}]
     totem: {crypto_cipher: aes256, crypto_hash: sha256}
   quorumDevices:
+    # The qnetd host is at another site, so that it does not fail together with a node.
     - name: qnetd-1
       place: office
       net: {algorithm: ffsplit, host: 10.0.5.5}
       options: {sync_timeout: 15000, timeout: 5000, votes: 1}
+  # The watchdog timeout must exceed sync_timeout. Both are short, so that a failover fits in 180 s.
   sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 20}}
   nodes:
-    - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11], platform: Debian 12}
-    - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12], platform: Debian 12}
+    - {node: node1..node2, platform: Debian 12}
   properties: {stonith-enabled: "true", stonith-watchdog-timeout: 40s, stonith-timeout: 130s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
-    - primitive: fence-node1
+    # These replace the devices that "fencing" would create. With one attempt each, the next level starts sooner.
+    - primitive: fence-node1..fence-node2
       agent: stonith:fence_ipmilan
       parameters:
-        ip: 10.0.9.11
+        ip: 10.0.9.{n+10}
         lanplus: 1
         username: fencing
         password: {secret: bmc-password}
-        pcmk_host_list: node1
+        pcmk_host_list: node{n}
         pcmk_reboot_retries: 1
         pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-    - primitive: fence-node2
-      agent: stonith:fence_ipmilan
-      parameters:
-        ip: 10.0.9.12
-        lanplus: 1
-        username: fencing
-        password: {secret: bmc-password}
-        pcmk_host_list: node2
-        pcmk_reboot_retries: 1
-        pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-    - primitive: fence-pdu-a1
+    - primitive: fence-pdu-a1..fence-pdu-a2
       agent: stonith:fence_apc_snmp
       parameters:
-        ip: 10.0.9.201
+        ip: 10.0.9.{n+200}
         community: {secret: pdu-community}
         pcmk_host_map: node1:1
         pcmk_reboot_retries: 1
         pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-      wiring: {unit: pdu-a1}
-    - primitive: fence-pdu-a2
+      wiring: {unit: "pdu-a{n}"}
+    - primitive: fence-pdu-b1..fence-pdu-b2
       agent: stonith:fence_apc_snmp
       parameters:
-        ip: 10.0.9.202
-        community: {secret: pdu-community}
-        pcmk_host_map: node1:1
-        pcmk_reboot_retries: 1
-        pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-      wiring: {unit: pdu-a2}
-    - primitive: fence-pdu-b1
-      agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.203
+        ip: 10.0.9.{n+202}
         community: {secret: pdu-community}
         pcmk_host_map: node2:1
         pcmk_reboot_retries: 1
         pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-      wiring: {unit: pdu-b1}
-    - primitive: fence-pdu-b2
-      agent: stonith:fence_apc_snmp
-      parameters:
-        ip: 10.0.9.204
-        community: {secret: pdu-community}
-        pcmk_host_map: node2:1
-        pcmk_reboot_retries: 1
-        pcmk_off_retries: 1
-      operations: [{name: monitor, interval: 60s}]
-      wiring: {unit: pdu-b2}
+      wiring: {unit: "pdu-b{n}"}
+    # A BMC loses power with its host, and a PDU with its rack. This last fencing level needs neither.
     - primitive: watchdog
       agent: stonith:fence_watchdog
       parameters: {pcmk_host_list: "node1,node2"}
-      operations: [{name: monitor, interval: 60s}]
+    # A resource without "operations" gets those that its agent recommends.
     - primitive: fs-db1
       agent: ocf:heartbeat:Filesystem
       parameters: {device: /dev/disk/by-id/lun-data-part1, directory: /srv/db1, fstype: xfs}
-      operations:
-        - {name: start, timeout: 60s}
-        - {name: stop, timeout: 60s}
-        - {name: monitor, interval: 20s, timeout: 40s}
     - primitive: ip-db1
       agent: ocf:heartbeat:IPaddr2
       parameters: {ip: 10.0.2.101, cidr_netmask: 24}
-      operations:
-        - {name: start, timeout: 20s}
-        - {name: stop, timeout: 20s}
-        - {name: monitor, interval: 10s, timeout: 20s}
     - primitive: db1
       agent: ocf:heartbeat:pgsql
       parameters:
@@ -213,19 +144,10 @@ cluster:
         pgctl: /usr/lib/postgresql/15/bin/pg_ctl
         psql: /usr/lib/postgresql/15/bin/psql
         socketdir: /var/run/postgresql
-      operations:
-        - {name: start, timeout: 120s}
-        - {name: stop, timeout: 120s}
-        - {name: monitor, interval: 30s, timeout: 30s}
-      times: {start: 15}
+      times: {start: 15} # an example: measure your own database
+    # The members start in this order on one node, so the database finds its data and its address.
     - {group: shop1, members: [fs-db1, ip-db1, db1]}
-  fencingLevels:
-    - {level: fl-node1-1, node: node1, index: 1, devices: [fence-node1]}
-    - {level: fl-node1-2, node: node1, index: 2, devices: [fence-pdu-a1, fence-pdu-a2]}
-    - {level: fl-node1-3, node: node1, index: 3, devices: [watchdog]}
-    - {level: fl-node2-1, node: node2, index: 1, devices: [fence-node2]}
-    - {level: fl-node2-2, node: node2, index: 2, devices: [fence-pdu-b1, fence-pdu-b2]}
-    - {level: fl-node2-3, node: node2, index: 3, devices: [watchdog]}
+  fencing: {by: [controller, pdus, watchdog], secret: bmc-password}
 
 settings:
   waivers:

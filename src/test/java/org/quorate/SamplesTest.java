@@ -34,12 +34,11 @@ import org.quorate.rules.Rules;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
-/// The samples are the templates' defaults for Debian 12. `-Dgolden.update=true` writes them anew.
+/// The samples are kept by hand. Those that have the name of a template describe its defaults for Debian 12.
 class SamplesTest {
 
-    private static final Comments FOR_EDITORS =
-            new Comments(List.of(" yaml-language-server: $schema=../src/main/resources" + DesignSchema.RESOURCE), Map.of(), List.of(), "");
-    private static final List<String> HANDWRITTEN = List.of("three-nodes-by-hand.yaml", "three-roles-of-a-vm.yaml");
+    private static final String FOR_EDITORS = "# yaml-language-server: $schema=../src/main/resources" + DesignSchema.RESOURCE;
+    private static final List<String> WITHOUT_TEMPLATE = List.of("three-nodes-by-hand.yaml", "three-roles-of-a-vm.yaml");
 
     static List<Template> templates() {
         return Templates.all();
@@ -59,13 +58,21 @@ class SamplesTest {
 
     @ParameterizedTest
     @MethodSource("templates")
-    void aSampleIsWhatItsTemplateMakes(Template template) throws IOException {
-        String text = DesignText.print(withDatabaseTime(template.create(Map.of(), Distributions.defaults("debian-12"))), FOR_EDITORS);
-        if (Boolean.getBoolean("golden.update")) {
-            Files.createDirectories(file(template).getParent());
-            Files.writeString(file(template), text);
-        }
-        assertThat(file(template)).hasContent(text);
+    void aSampleMeansWhatItsTemplateMakes(Template template) throws IOException, UnusableFileException {
+        Design made = withDatabaseTime(template.create(Map.of(), Distributions.defaults("debian-12")));
+
+        assertThat(expanded(DesignFile.read(file(template)).design())).isEqualTo(expanded(made));
+    }
+
+    /// Writes out every object, in the order of the CIB.
+    private static String expanded(Design design) {
+        return DesignText.print(design, Comments.NONE);
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.quorate.template.ShippedGoalsTest#samples")
+    void aSampleIsShortAndNamesItsSchema(Path sample) throws IOException {
+        assertThat(Files.readAllLines(sample)).hasSizeLessThan(275).startsWith(FOR_EDITORS);
     }
 
     @ParameterizedTest
@@ -79,11 +86,11 @@ class SamplesTest {
     }
 
     @ParameterizedTest
-    @FieldSource("HANDWRITTEN")
+    @FieldSource("WITHOUT_TEMPLATE")
     void theShortOneIsFreeOfFindingsAndInTheProgramsOwnForm(String name) throws IOException, UnusableFileException {
         DesignText.Parsed sample = DesignFile.read(Path.of("samples", name));
         assertThat(new Checker(Rules.standard()).check(sample.design()).findings()).isEmpty();
-        assertThat(DesignText.format(sample)).isEqualTo(sample.comments().text()).startsWith("#" + FOR_EDITORS.head().getFirst());
+        assertThat(DesignText.format(sample)).isEqualTo(sample.comments().text());
     }
 
     @ParameterizedTest
@@ -122,7 +129,7 @@ class SamplesTest {
     @Test
     void nothingElseLiesAmongThem() throws IOException {
         try (var files = Files.list(Path.of("samples"))) {
-            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !List.of("review-me", "hosts.csv").contains(name) && !HANDWRITTEN.contains(name)))
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !List.of("review-me", "hosts.csv").contains(name) && !WITHOUT_TEMPLATE.contains(name)))
                     .containsExactlyInAnyOrderElementsOf(Templates.all().stream().map(template -> template.name() + ".yaml").toList());
         }
     }

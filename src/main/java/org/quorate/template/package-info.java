@@ -1,4 +1,4 @@
-/// Templates: complete designs of usual shapes, with counts as parameters. The samples are their defaults.
+/// Templates: complete designs of usual shapes, with counts as parameters. The samples describe their defaults.
 @NullMarked
 package org.quorate.template;
 

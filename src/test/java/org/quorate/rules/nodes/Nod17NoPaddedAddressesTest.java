@@ -17,7 +17,9 @@ import org.quorate.Listings;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.Answer;
 import org.quorate.cli.CheckAnswer;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Trait;
 import org.quorate.finding.UnusableFileException;
@@ -101,8 +103,8 @@ class Nod17NoPaddedAddressesTest {
 
     @Test
     void aSavedDesignOpensAndAllCopiesChangeTogether() throws IOException, UnusableFileException {
-        String sample = Files.readString(Path.of("samples/three-node-remotes-guests.yaml"));
-        Design plain = DesignText.parse("design.yaml", sample).design();
+        Design plain = DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design();
+        String sample = DesignText.print(plain, Comments.NONE);
         Design padded = DesignText.parse("design.yaml", sample.replaceAll("\\b(\\d+\\.\\d+\\.\\d+)\\.(\\d+)\\b", "$1.0$2")).design();
 
         List<Problem> problems = rule.check(Facts.of(padded.topology())).toList();

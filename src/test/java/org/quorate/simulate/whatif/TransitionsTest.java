@@ -2,7 +2,6 @@ package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Gap;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
@@ -41,7 +42,7 @@ class TransitionsTest {
     /// In the sample, the VM starts while the monitor of fence-remote1 can still fail. The lab measured 160 s without, and 225 s with that.
     @Test
     void aFailingMonitorLeavesTheConnectionOfAGuestNodeToALaterTransition() throws Exception {
-        String sample = Files.readString(Path.of("samples/three-node-remotes-guests.yaml"));
+        String sample = DesignText.print(DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design(), Comments.NONE);
 
         assertThat(secondsOfWeb2(sample)).isEqualTo(239);
         assertThat(secondsOfWeb2(sample.replace("interval: 60s", "interval: 20s"))).as("the monitors fail earlier").isEqualTo(179);
