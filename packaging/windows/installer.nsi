@@ -1,4 +1,4 @@
-# Installs Quorate for the current user. packages.bash defines COMPRESSOR, VERSION, FOLDER, SIZE, REMOVAL and INSTALLER.
+# Installs Quorate for the current user. packages.bash defines COMPRESSOR, VERSION, FOLDER, JAVA_NOTICE, SIZE, REMOVAL and INSTALLER.
 Target amd64-unicode
 SetCompressor ${COMPRESSOR}
 !include LogicLib.nsh
@@ -49,6 +49,13 @@ InstallDirRegKey HKCU "${ENTRY}" InstallLocation
 !macro RefreshFileTypes
     System::Call "shell32::SHChangeNotify(i 0x08000000, i 0, p 0, p 0)"
 !macroend
+
+!if "${JAVA_NOTICE}" != ""
+    Function .onInit
+        MessageBox MB_OKCANCEL|MB_ICONEXCLAMATION "${JAVA_NOTICE}" /SD IDOK IDOK +2
+        Abort
+    FunctionEnd
+!endif
 
 Function RequireWritable
     ClearErrors

@@ -7,6 +7,7 @@ windows_packages() {
     removal_list "$folder" > "$work/removal.nsh"
     [[ $compression -gt 1 ]] || compressor=zlib
     in_background env LC_ALL=C.UTF-8 makensis -V2 -WX "-DCOMPRESSOR=$compressor" "-DVERSION=$version" "-DFOLDER=$folder" \
+        "-DJAVA_NOTICE=$(java_notice)" \
         "-DSIZE=$(du -sk "$folder" | cut -f1)" "-DREMOVAL=$work/removal.nsh" "-DINSTALLER=$name-setup.exe" packaging/windows/installer.nsi
     (cd "$work/windows" && find Quorate | LC_ALL=C sort | TZ=UTC zip -qX "-$compression" -@ "$name.zip")
 }
@@ -22,7 +23,13 @@ windows_folder() {
     windows_launcher "$1" quorate-cli jpackageapplauncher.exe command
     sed 's/$/\r/' packaging/windows/quorate.cmd > "$1/bin/quorate.cmd"
     icotool --create --output "$1/quorate.ico" "$icons"/quorate-{16,24,32,48,64}.png --raw "$icons/quorate-256.png"
+    [[ -z $(java_notice) ]] || java_notice | sed 's/$/\r/' > "$1/UNMAINTAINED-JAVA.txt"
     set_commit_time "$1"
+}
+
+# What the installer and the zip tell their users; nothing if the Java is maintained.
+java_notice() {
+    java_warning | sed 's/.*/This package includes its own Java. & Use this package only for tests./'
 }
 
 # windows_launcher FOLDER NAME EXECUTABLE MODE: jpackage builds only for the system that it runs on, so this configures its launchers directly.
