@@ -127,6 +127,9 @@ final class FailureInjection {
         if (resource.isEmpty()) {
             return List.of(Deed.command(name(part), CRASH));
         }
+        if (resource.get() instanceof Bundle bundle && bundle.child().isEmpty()) {
+            return List.of(Deed.byHand("Kill the container of %s on %s.".formatted(bundle.name(), at.orElse("its node"))));
+        }
         return review.facts().resources().primitives(resource.get()).flatMap(service -> {
             List<String> nodes =
                     placement.entrySet().stream().filter(instance -> Assignment.resource(instance.getKey()).equals(service.name()))

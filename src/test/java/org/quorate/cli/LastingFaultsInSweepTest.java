@@ -39,6 +39,16 @@ class LastingFaultsInSweepTest {
     }
 
     @Test
+    void aBundleWithoutAPrimitiveHasTheFaultsOfItsContainer() throws IOException {
+        JsonNode sweep = sweep("""
+                pcs resource bundle create wiki container podman image=wiki replicas=1
+                pcs resource create proxy ocf:heartbeat:Dummy op monitor interval=10s
+                pcs constraint colocation add proxy with wiki INFINITY""");
+
+        assertThat(faults(sweep, "starts", "resource")).contains("wiki [proxy] []");
+    }
+
+    @Test
     void aDependentThatIsNotCriticalStopsNothingElse() throws IOException {
         assertThat(faults(sweep("pcs resource meta dashboard critical=false"), "starts", "resource")).noneMatch(
                 fault -> fault.startsWith("dashboard"));

@@ -2,6 +2,8 @@ package org.quorate.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,8 @@ import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
@@ -139,6 +143,14 @@ class AcceptanceTestsTest {
         assertThat(tests(odd.design())).flatExtracting(test -> deeds(test).toList()).filteredOn(deed -> deed.contains("reboot"))
                 .isNotEmpty().allMatch(deed -> deed.endsWith("virsh destroy 'shop;reboot'"));
         assertThat(new ClusterCommands(false).standby("a; reboot", true)).isEqualTo("pcs node standby 'a; reboot'");
+    }
+
+    @Test
+    void theCrashOfABundleWithoutAPrimitiveHasAnAction() throws Exception {
+        String script = Files.readString(Path.of("src/test/resources/cases/recovery/one-container.sh"));
+        Design design = Importer.read(List.of(new NamedText("setup.sh", script)), false).design()
+                .withScenarios(List.of(new Scenario("Crash", "", List.of(List.of("crash:wiki@alder")), Scenario.Expectation.NONE)));
+        assertThat(deeds(test(tests(design), "Crash"))).containsExactly("Kill the container of wiki on alder.");
     }
 
     @Test

@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.model.Primitive;
+import org.quorate.model.Bundle;
+import org.quorate.model.Resource;
 import org.quorate.simulate.lasting.OtherServices.Effect;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
@@ -45,8 +46,9 @@ final class FaultTrial {
                 .map(Services.Unit::name).collect(Collectors.toSet());
     }
 
-    Primitive resource(Event.Crash crash) {
-        return facts.topology().find(crash.part().element(), Primitive.class).orElseThrow();
+    /// A primitive, or a bundle that runs only containers.
+    Resource resource(Event.Crash crash) {
+        return facts.topology().find(crash.part().element(), Resource.class).orElseThrow();
     }
 
     String node(Event.Crash crash) {
@@ -58,9 +60,13 @@ final class FaultTrial {
         return facts.nodes().find(node(crash)).map(Node::kind).orElse(Node.Kind.GUEST);
     }
 
+    private List<String> instances(Event.Crash crash) {
+        return whatIf.running().running().problem().serviceInstances(resource(crash).name());
+    }
+
     private String instance(Event.Crash crash) {
         Map<String, String> placement = whatIf.running().placement();
-        return whatIf.running().running().problem().instances(resource(crash).name()).stream().filter(placement::containsKey)
+        return instances(crash).stream().filter(placement::containsKey)
                 .filter(each -> crash.at().stream().allMatch(node -> node.equals(placement.get(each)))).findFirst().orElseThrow();
     }
 
@@ -71,8 +77,9 @@ final class FaultTrial {
 
     /// A single resource fails where it runs, and then wherever it moves. The other instances of a clone keep running.
     private Map<String, Effect> failedStart(Event.Crash crash) {
-        String name = resource(crash).name();
-        boolean isSingle = instance(crash).equals(name);
+        boolean isContainer = resource(crash) instanceof Bundle;
+        String name = isContainer ? instance(crash) : resource(crash).name();
+        boolean isSingle = isContainer ? instances(crash).size() == 1 : instance(crash).equals(name);
         Event refusal = new Event.StartFails(name, node(crash));
         // The crash of a resource in a bundle would take all replicas.
         List<Event> events = isSingle || crash.at().isPresent() ? List.of(crash, refusal) : List.of(refusal);
