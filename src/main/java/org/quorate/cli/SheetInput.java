@@ -120,6 +120,9 @@ final class SheetInput {
         mapRoles(file, tables);
         excludeRows(file, tables);
         SheetImport merged = SheetImport.of(design, Facts.of(design.topology()), ofCluster(file, tables));
+        if (merged.isPastLimit()) {
+            throw new UnusableFileException(file.file(), merged.problems());
+        }
         List<FileProblem> problems = new ArrayList<>(notes(tables, verbose));
         problems.addAll(merged.problems());
         boolean isMapped = tables.stream().filter(TableChoices::included).allMatch(table -> table.mapping().problems().isEmpty());
@@ -135,7 +138,7 @@ final class SheetInput {
             problems.add(new FileProblem(Severity.INFO, 0, 0,
                     "No row is a cluster node. Use --role VALUE=cluster-node; an empty VALUE means the rows without a role."));
         }
-        return new SheetImport(design, merged.design(), problems, merged.rows());
+        return new SheetImport(design, merged.design(), problems, merged.rows(), false);
     }
 
     private List<ColumnMapping> mappings(Spreadsheet file) throws Refusal {

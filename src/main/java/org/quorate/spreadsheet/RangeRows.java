@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.spreadsheet.Sheet.Line;
 import org.quorate.spreadsheet.TableWords.Word;
 import org.quorate.text.NameRanges;
@@ -30,16 +31,24 @@ final class RangeRows {
         nameAt = mapping.namePosition();
     }
 
-    static TableChoices expanded(TableChoices table, Predicate<String> exists, SheetProblems problems) {
+    /// @param room how many rows the earlier tables of the sheet have left
+    /// @throws UnusableFileException at the first line that exceeds the room
+    static TableChoices expanded(TableChoices table, int room, Predicate<String> exists, SheetProblems problems)
+            throws UnusableFileException {
         Sheet sheet = table.sheet();
         RangeRows ranges = new RangeRows(table.mapping(), exists, problems);
         RowShape shape = new RowShape(table.mapping());
         List<Line> rows = new ArrayList<>();
+        boolean isUsable = sheet.errors().isEmpty();
         for (Line line : sheet.rows()) {
             boolean isExcluded = !table.lines().getOrDefault(line.number(), !line.hidden());
-            boolean isRead = ranges.nameAt >= 0 && !isExcluded && ranges.mayListSeveral(line)
+            boolean isRead = ranges.nameAt >= 0 && isUsable && !isExcluded && ranges.mayListSeveral(line)
                     && shape.problem(line).isEmpty() && !Remarks.isRemark(sheet, line, ranges.nameAt);
-            rows.addAll(isRead ? ranges.rows(line, Sheet.MOST_ROWS - rows.size()) : List.of(line));
+            rows.addAll(isRead ? ranges.rows(line) : List.of(line));
+            if (rows.size() > room && isUsable) {
+                throw Sheet.unusable(sheet.source().place(), line.number(),
+                        "With its ranges, the sheet exceeds the limit of %d rows. Split it.".formatted(Sheet.MOST_ROWS));
+            }
         }
         Sheet expanded = new Sheet(sheet.source(), sheet.heading(), sheet.header(), rows, sheet.notes());
         return table.withMapping(new ColumnMapping(expanded, table.mapping().targets()));
@@ -58,17 +67,12 @@ final class RangeRows {
         return Word.PAIR_MEMBERS.matches(mapping.sheet().title(nameAt)) && mapping.pairPosition() >= 0;
     }
 
-    private List<Line> rows(Line line, int room) {
+    private List<Line> rows(Line line) {
         List<String> names;
         try {
             names = names(dashes.name(line));
         } catch (IllegalArgumentException invalid) {
             problems.cell(Severity.ERROR, line, nameAt, String.valueOf(invalid.getMessage()));
-            return List.of();
-        }
-        if (names.size() > Math.max(room, 1)) {
-            problems.cell(Severity.ERROR, line, nameAt,
-                    "With its ranges, the table exceeds the limit of %d rows. Split it.".formatted(Sheet.MOST_ROWS));
             return List.of();
         }
         String name = line.cell(nameAt);

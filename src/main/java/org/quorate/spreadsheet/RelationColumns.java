@@ -173,7 +173,7 @@ final class RelationColumns {
     }
 
     private Stream<String> names(int at) {
-        return values(at).flatMap(text -> NameRanges.listOrItems(text).stream()).map(CellValues::nameKey);
+        return values(at).flatMap(text -> NameRanges.listOrItems(text).stream()).limit(Sheet.MOST_ROWS).map(CellValues::nameKey);
     }
 
     private Stream<String> values(int at) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -19,7 +20,7 @@ import org.quorate.finding.UnusableFileException;
 /// @param notes   what was assumed about the table; an error if it cannot be imported
 public record Sheet(Source source, String heading, Line header, List<Line> rows, List<FileProblem> notes) {
 
-    public static final int MOST_ROWS = 5000;
+    public static final int MOST_ROWS = RangeRow.MOST_ROWS;
     static final int MOST_COLUMNS = 500;
 
     public Sheet {

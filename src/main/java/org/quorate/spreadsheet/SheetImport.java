@@ -13,6 +13,7 @@ import org.quorate.analysis.Node;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -28,7 +29,8 @@ import org.quorate.text.Names;
 /// @param design   with every value that has no error; the same instance if nothing has changed
 /// @param problems errors for invalid values, warnings for valid ones that were skipped, and info on what has no place in a design
 /// @param rows     the rows that the user can include or exclude
-public record SheetImport(Design before, Design design, List<FileProblem> problems, List<Row> rows) {
+/// @param isPastLimit whether reading stopped at a limit, so that nothing is imported
+public record SheetImport(Design before, Design design, List<FileProblem> problems, List<Row> rows, boolean isPastLimit) {
 
     public SheetImport {
         problems = List.copyOf(problems);
@@ -41,7 +43,12 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
     public record Row(int table, int line, String name, Optional<MachineKind> kind, boolean proposed) {}
 
     public static SheetImport of(Design design, Facts facts, List<TableChoices> tables) {
-        return new TablesImport(tables, design, facts).into(design, facts);
+        try {
+            return new TablesImport(tables, design, facts).into(design, facts);
+        } catch (UnusableFileException pastLimit) {
+            return new SheetImport(design, design, pastLimit.problems().stream().map(each -> each.in(pastLimit.file())).toList(), List.of(),
+                    true);
+        }
     }
 
     public boolean hasErrors() {

@@ -72,11 +72,7 @@ final class TableFinder {
                 skippedTitle(header).ifPresent(notes::add);
             }
             Line titles = source.isWorkbook() ? padded(header.line(), rows) : header.line();
-            if (lines.size() >= MOST_LINES || rows.size() > Sheet.MOST_ROWS || titles.cells().size() > Sheet.MOST_COLUMNS) {
-                notes.add(new FileProblem(Severity.ERROR, 0, 0,
-                        "The table exceeds the limit of %d rows and %d columns. Split it, or remove what is not needed."
-                                .formatted(Sheet.MOST_ROWS, Sheet.MOST_COLUMNS)));
-            }
+            excess(lines, header.line(), rows, titles).ifPresent(notes::add);
             if (isData(titles, rows)) {
                 notes.add(new FileProblem(Severity.ERROR, titles.number(), 0,
                         "This row contains values, but no header was found above it. Add a header row with Name%s."
@@ -86,6 +82,20 @@ final class TableFinder {
             tables.add(new Sheet(source, heading(lines, header), titles, Dittos.resolved(titles, rows), notes));
         }
         return tables;
+    }
+
+    /// The first line of a table that exceeds a limit.
+    private static Optional<FileProblem> excess(List<Line> lines, Line header, List<Line> rows, Line titles) {
+        Optional<FileProblem> tooWide = Stream.concat(Stream.of(header), rows.stream().limit(Sheet.MOST_ROWS))
+                .filter(line -> titles.cells().size() > Sheet.MOST_COLUMNS && line.cells().size() > Sheet.MOST_COLUMNS).findFirst()
+                .map(line -> pastLimit(line, Sheet.MOST_COLUMNS + " columns"));
+        return tooWide.or(() -> Stream.concat(rows.stream().skip(Sheet.MOST_ROWS), lines.stream().skip(MOST_LINES - 1)).findFirst()
+                .map(line -> pastLimit(line, Sheet.MOST_ROWS + " rows")));
+    }
+
+    private static FileProblem pastLimit(Line line, String limit) {
+        return new FileProblem(Severity.ERROR, line.number(), 0,
+                "The table exceeds the limit of %s. Split it, or remove what is not needed.".formatted(limit));
     }
 
     /// Whether one of the first two columns has more kinds of headers than any row.

@@ -2,6 +2,7 @@ package org.quorate.spreadsheet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineTable;
 import org.quorate.compose.hosts.RangeRow;
 import org.quorate.finding.FileProblem;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.spreadsheet.Sheet.Line;
 
@@ -30,10 +32,12 @@ final class TablesImport {
     /// The problems with ranges, switches and pairs.
     private final Map<Integer, SheetProblems> problems = new TreeMap<>();
 
-    TablesImport(List<TableChoices> tables, Design design, Facts facts) {
+    /// @throws UnusableFileException if the ranges of a sheet exceed its limit
+    TablesImport(List<TableChoices> tables, Design design, Facts facts) throws UnusableFileException {
         this.tables = tables;
         Predicate<String> exists = RangeRow.namesIn(design.topology());
         boolean hasSecondLink = hasSecondLink(design, facts);
+        Map<Sheet.Source, Integer> rowCounts = new HashMap<>();
         for (int index = 0; index < tables.size(); index++) {
             int at = index;
             if (tables.get(at).included()) {
@@ -42,7 +46,10 @@ final class TablesImport {
                 tables.get(at).mapping().reportUnusable(own);
                 TableChoices chosen = tables.get(at);
                 TableChoices linked = hasSecondLink ? chosen.withMapping(BondColumns.asLinks(chosen.mapping(), own)) : chosen;
-                MixedTable parts = MixedTable.of(RangeRows.expanded(linked, exists, own));
+                Sheet.Source source = chosen.sheet().source();
+                TableChoices expanded = RangeRows.expanded(linked, Sheet.MOST_ROWS - rowCounts.getOrDefault(source, 0), exists, own);
+                rowCounts.merge(source, expanded.sheet().rows().size(), Integer::sum);
+                MixedTable parts = MixedTable.of(expanded);
                 parts.machines().ifPresent(table -> ofMachines.put(at, table));
                 parts.switches().filter(table -> table.sheet().errors().isEmpty()).ifPresent(table -> ofSwitches.put(at, table));
             }
@@ -66,7 +73,7 @@ final class TablesImport {
         pairs.implyRoles(machines);
         Design merged = clusters.write(pairs.write(withSwitches(machines.write())));
         List<SheetImport.Row> rows = read.entrySet().stream().flatMap(table -> table.getValue().rows(table.getKey()).stream()).toList();
-        return new SheetImport(design, merged, allProblems(), rows);
+        return new SheetImport(design, merged, allProblems(), rows, false);
     }
 
     private MachineList machines(Design design, Facts facts) {

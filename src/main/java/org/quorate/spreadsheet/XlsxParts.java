@@ -31,6 +31,11 @@ final class XlsxParts {
 
     interface Visitor {
         void element(XMLStreamReader xml) throws XMLStreamException;
+
+        /// Whether the rest of the part stays unread.
+        default boolean isPastLimit() {
+            return false;
+        }
     }
 
     XlsxParts(ZipFile zip) throws IOException, XMLStreamException {
@@ -95,7 +100,7 @@ final class XlsxParts {
             if (entry.getName().equalsIgnoreCase(part)) {
                 try (InputStream in = zip.getInputStream(entry)) {
                     XMLStreamReader xml = factory.createXMLStreamReader(in);
-                    while (xml.hasNext()) {
+                    while (!visitor.isPastLimit() && xml.hasNext()) {
                         if (xml.next() == XMLStreamConstants.START_ELEMENT) {
                             visitor.element(xml);
                         }

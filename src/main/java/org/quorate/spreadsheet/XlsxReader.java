@@ -36,7 +36,7 @@ final class XlsxReader {
                 throw Sheet.unusable(file, 0, "The workbook is in the binary format (.xlsb). " + Spreadsheet.SAVE_AS);
             }
             if (XlsxParts.isTooLarge(zip)) {
-                throw reader.pastLimit(XlsxParts.MOST_UNPACKED_BYTES / 1_000_000 + " MB when unpacked");
+                throw pastLimit(file, 0, XlsxParts.MOST_UNPACKED_BYTES / 1_000_000 + " MB when unpacked");
             }
             return reader.tables(bytes, new XlsxParts(zip), finder);
         } catch (IOException | XMLStreamException | RuntimeException damaged) {
@@ -50,25 +50,25 @@ final class XlsxReader {
         List<Sheet> tables = new ArrayList<>();
         try (ReadableWorkbook book = new ReadableWorkbook(new ByteArrayInputStream(bytes))) {
             if (book.getSheets().count() > MOST_SHEETS) {
-                throw pastLimit(MOST_SHEETS + " sheets");
+                throw pastLimit(file, 0, MOST_SHEETS + " sheets");
             }
             long cellsLeft = MOST_CELLS;
             for (var sheet : book.getSheets().toList()) {
                 XlsxSheet content = new XlsxSheet(parts, book.isDate1904() ? DAY_ZERO_OF_1904 : DAY_ZERO, cellsLeft);
-                parts.scanSheet(sheet.getId(), content::element);
+                parts.scanSheet(sheet.getId(), content);
                 cellsLeft -= content.cellCount();
-                if (cellsLeft < 0) {
-                    throw pastLimit(MOST_CELLS / 1_000_000 + " million cells");
-                }
                 boolean hidden = sheet.getVisibility() != SheetVisibility.VISIBLE;
                 Sheet.Source source = new Sheet.Source(file, sheet.getName(), Optional.empty(), hidden, content.hiddenColumns());
+                if (cellsLeft < 0) {
+                    throw pastLimit(source.place(), content.lastRow(), MOST_CELLS / 1_000_000 + " million cells");
+                }
                 tables.addAll(finder.tables(source, content.lines(), content.notes()));
             }
         }
         return tables;
     }
 
-    private UnusableFileException pastLimit(String limit) {
-        return Sheet.unusable(file, 0, "The workbook exceeds the limit of " + limit + ". Copy the hosts and VMs to a new workbook.");
+    private static UnusableFileException pastLimit(String place, int row, String limit) {
+        return Sheet.unusable(place, row, "The workbook exceeds the limit of " + limit + ". Copy the hosts and VMs to a new workbook.");
     }
 }

@@ -27,7 +27,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Reads the cells of one sheet of a workbook. A formula gives its saved result, and is never evaluated.
-final class XlsxSheet {
+final class XlsxSheet implements XlsxParts.Visitor {
 
     private static final Pattern CELL_ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
     private static final int LISTED = 5;
@@ -74,10 +74,13 @@ final class XlsxSheet {
         this.mostCells = mostCells;
     }
 
-    void element(XMLStreamReader xml) throws XMLStreamException {
-        if (cells > mostCells) {
-            return;
-        }
+    @Override
+    public boolean isPastLimit() {
+        return cells > mostCells || drafts.size() >= TableFinder.MOST_LINES;
+    }
+
+    @Override
+    public void element(XMLStreamReader xml) throws XMLStreamException {
         switch (xml.getLocalName()) {
             case "col" -> {
                 if (isHidden(xml, "width", LEAST_WIDTH)) {
@@ -88,11 +91,7 @@ final class XlsxSheet {
                 row = new Draft(Math.max(row.number() + 1, index(xml, "r")), new ArrayList<>(), isHidden(xml, "ht", LEAST_HEIGHT));
                 column = -1;
             }
-            case "c" -> {
-                if (drafts.size() < TableFinder.MOST_LINES) {
-                    add(cell(xml));
-                }
-            }
+            case "c" -> add(cell(xml));
             case "mergeCell" -> merge(CellRangeAddress.valueOf(attribute(xml, "ref")));
             case "conditionalFormatting" -> conditionalRange = attribute(xml, "sqref");
             case "cfRule" -> {
@@ -194,6 +193,11 @@ final class XlsxSheet {
             each.set(left, each.number() == top.number() ? first : continued);
             IntStream.rangeClosed(left + 1, right).forEach(at -> each.set(at, XlsxCell.MERGED));
         }
+    }
+
+    /// The number of the row that was read last.
+    int lastRow() {
+        return row.number();
     }
 
     long cellCount() {

@@ -2,23 +2,50 @@ package org.quorate.spreadsheet;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.designfile.DesignText;
+import org.quorate.finding.Severity;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
+import org.quorate.text.NameRanges;
 
 class SheetRangesTest {
 
     private static List<String> hosts(SheetImport result) {
         return result.design().topology().all(Host.class).map(Host::name).toList();
+    }
+
+    @Test
+    void noRangeIsReadAfterTheLineThatExceedsTheLimit() throws Exception {
+        String csv = IntStream.range(0, 4000).mapToObj("r%dn[1-1000],R1\n"::formatted).collect(Collectors.joining("", "Name,Rack\n", ""));
+        Sheet sheet = Spreadsheet.of(new NamedText("file", csv)).sheets().getFirst();
+        Set<String> asked = new HashSet<>();
+        TableChoices table = SheetSelection.of(List.of(ColumnMapping.of(sheet))).getFirst();
+
+        assertThatThrownBy(() -> RangeRows.expanded(table, Sheet.MOST_ROWS, name -> asked.add(name) && name.isEmpty(),
+                new SheetProblems(sheet))).hasMessageContaining("Line 7");
+        assertThat(asked).filteredOn(NameRanges::occurIn).hasSize(6);
+    }
+
+    @Test
+    void theTablesOfOneSheetShareItsLimit() throws Exception {
+        SheetImport result = Imports.of("Name,Rack\na1,R1\nName,CPUs\n" + "b[1-1000],1\n".repeat(6));
+
+        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("8:0");
+        assertThat(hosts(result)).isEmpty();
     }
 
     @Test

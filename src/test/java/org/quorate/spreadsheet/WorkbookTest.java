@@ -165,7 +165,7 @@ class WorkbookTest {
         byte[] tall = workbook(book -> sheet(book, "Hosts", ("Name" + " a".repeat(Sheet.MOST_ROWS + 1)).split(" ", -1)));
 
         assertThatThrownBy(() -> imported(large.toByteArray())).hasMessageContaining("100 MB");
-        assertThatThrownBy(() -> imported(tall)).hasMessageContaining("5000 rows");
+        assertThatThrownBy(() -> imported(tall)).hasMessageContaining("5000 rows").hasMessageContaining("5002");
     }
 
     @Test

@@ -239,6 +239,6 @@ final class ImportPane extends HBox {
             sentences.add("No row is a cluster node. To create nodes, choose their role on the left.");
         }
         String text = sentences.isEmpty() ? "Nothing changes." : String.join(" ", sentences);
-        return result.hasErrors() ? text + " Values with errors are skipped." : text;
+        return result.hasErrors() && !result.isPastLimit() ? text + " Values with errors are skipped." : text;
     }
 }

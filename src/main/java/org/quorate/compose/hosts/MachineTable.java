@@ -172,17 +172,25 @@ public final class MachineTable implements DesignTable {
         List<MachineEdit.Row> entered = new ArrayList<>();
         List<Rejection> rejections = new ArrayList<>();
         Predicate<String> exists = RangeRow.namesIn(design.topology());
-        byRow.forEach((number, texts) -> {
+        int added = 0;
+        for (Map.Entry<Integer, Map<MachineColumn, String>> each : byRow.entrySet()) {
+            int number = each.getKey();
+            Map<MachineColumn, String> texts = each.getValue();
             if (number < rowCount()) {
                 entered.add(new MachineEdit.Row(Optional.of(rows.get().get(number).id()), texts));
                 numbers.add(number);
-                return;
+                continue;
             }
-            RangeRow.expand(texts, exists, (column, reason) -> rejections.add(rejection(number, column, texts, reason))).forEach(row -> {
+            for (var row : RangeRow.expand(texts, exists, (column, reason) -> rejections.add(rejection(number, column, texts, reason)))) {
+                if (++added > RangeRow.MOST_ROWS) {
+                    return new TableEdit<>(this, List.of(rejection(number, MachineColumn.of(MachineField.NAME), texts,
+                            "This row exceeds the limit of %d new rows, so nothing was changed. Enter fewer rows."
+                                    .formatted(RangeRow.MOST_ROWS))));
+                }
                 entered.add(new MachineEdit.Row(Optional.empty(), row));
                 numbers.add(number);
-            });
-        });
+            }
+        }
         MachineEdit edit = MachineEdit.of(design, facts, kind, entered, MachineEdit.Source.TABLE);
         edit.refused().forEach(
                 each -> rejections.add(rejection(numbers.get(each.row()), each.column(), entered.get(each.row()).values(), each.reason())));

@@ -16,6 +16,9 @@ import org.quorate.text.NameRanges;
 /// Expands the ranges of a new row: the name gives one machine each, and the ranges of other cells pair up with it.
 public final class RangeRow {
 
+    /// The limit for the rows of one sheet or paste, with its ranges.
+    public static final int MOST_ROWS = 5000;
+
     /// The space belongs to the names: `Server 1..3`.
     private static final Pattern SPACED_NAME = Pattern.compile("[\\p{L} ]+ \\d[^\\[,;]*");
     /// A remark in parentheses, or a word without a number that only a space separates from a name.

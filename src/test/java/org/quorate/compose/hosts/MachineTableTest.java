@@ -83,6 +83,15 @@ class MachineTableTest {
     }
 
     @Test
+    void aPasteIsRefusedAtTheFirstRowPastTheLimit() {
+        int first = table.rowCount();
+
+        assertThat(paste(first, "name", "a[1-1000]\nb[1-1000]\nc[1-1000]\nd[1-1000]\ne[1-1000]\nf[1-1000]\ng[1-1000]"))
+                .containsExactly(at(first + 5, "name"));
+        assertThat(table.rowCount()).isEqualTo(first);
+    }
+
+    @Test
     void aRangeInANewRowAddsOneHostEach() {
         int first = table.rowCount();
 
