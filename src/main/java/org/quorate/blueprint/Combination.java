@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.form.ItemLimit;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Entry;
 import org.quorate.designfile.yaml.Node.Mapping;
@@ -32,8 +34,9 @@ public record Combination(Blueprint workload, Blueprint platform, List<Blueprint
     /// The design file format in which blueprints are written.
     private static final int FORMAT = 4;
     /// Each result is checked at once, and the dialog also draws and simulates it.
-    private static final int MOST_RESOURCES = 3000;
-    private static final int MOST_OBJECTS = 8000;
+    private static final ItemLimit RESOURCES = limit("resources"::equals, 3000, "resources");
+    private static final ItemLimit OBJECTS = limit(_ -> true, 8000, "objects");
+    private static final List<ItemLimit> LIMITS = List.of(RESOURCES, OBJECTS);
 
     /// @param adding whether the workload is added to an existing design
     public List<Parameter> parameters(boolean adding) {
@@ -121,20 +124,24 @@ public record Combination(Blueprint workload, Blueprint platform, List<Blueprint
         Node tasks = Sequence.of(expansion.all(file -> file.outside().stream()), Style.BLOCK);
         tree = merged(tree, mapping("design", mapping("outside", tasks)), lines);
         Problems problems = new Problems();
-        Design design = DesignText.fromTree(tree, problems).orElseThrow(() -> new BlueprintException(problems.errors().stream()
+        Design design = DesignText.fromTree(tree, LIMITS, problems).orElseThrow(() -> new BlueprintException(problems.errors().stream()
                 .map(each -> lines.message(new Place(each.line(), each.column()), each.message())).collect(Collectors.joining("\n"))));
-        requireAtMost(MOST_RESOURCES, design.topology().all(Resource.class).count(), "resources");
-        requireAtMost(MOST_OBJECTS, design.topology().elements().size(), "objects");
+        // Short forms, such as the fencing of hosts, create objects that no line lists.
+        requireAtMost(RESOURCES, design.topology().all(Resource.class).count());
+        requireAtMost(OBJECTS, design.topology().elements().size());
         Stream<OutsideTask> placeholders = examples(entered, adding).stream().map(each -> OutsideTask.before(
                 "%s: replace the example %s in the design.".formatted(each.label(), Expressions.text(expansion.value(each.name())))));
         return design.withInfo(design.info().withTasks(Stream.concat(placeholders, design.info().tasks().stream()).toList()));
     }
 
-    private void requireAtMost(int limit, long count, String kind) {
-        if (count > limit) {
-            throw new BlueprintException(
-                    "%s: The blueprint creates %d %s; the limit is %d. Use shorter lists, or divide it into several workloads."
-                            .formatted(workload.file(), count, kind, limit));
+    private static ItemLimit limit(Predicate<String> lists, int most, String kind) {
+        return new ItemLimit(lists, most,
+                "The blueprint exceeds the limit of %d %s. Use shorter lists, or divide it into several workloads.".formatted(most, kind));
+    }
+
+    private void requireAtMost(ItemLimit limit, long count) {
+        if (count > limit.most()) {
+            throw new BlueprintException(workload.file() + ": " + limit.message());
         }
     }
 

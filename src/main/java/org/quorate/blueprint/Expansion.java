@@ -88,8 +88,8 @@ final class Expansion {
         Node definition = Optional.ofNullable(definitions.get(name)).or(() -> bundledValue(name)).or(() -> distributionValue(name, usedAt))
                 .orElseThrow(() -> undefined(name, usedAt));
         if (computing.size() > LONGEST_CHAIN || !computing.add(name)) {
-            throw lines.error(usedAt,
-                    "%s depends on itself or on too many values: %s. Remove a reference.".formatted(name, String.join(", ", computing)));
+            throw lines.error(usedAt, "%s depends on itself, or on a chain of more than %d values: %s. Remove a reference."
+                    .formatted(name, LONGEST_CHAIN, String.join(", ", computing)));
         }
         try {
             return one(definition, Map.of()).orElse(Scalar.text(""));

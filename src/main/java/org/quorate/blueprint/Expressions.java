@@ -70,7 +70,8 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
                 return at;
             }
         }
-        throw lines.error(source, "An expression is not closed, or is nested too deeply. Add ')', or write $$( for a literal $(.");
+        throw lines.error(source,
+                "An expression is not closed, or is nested more than %d deep. Add ')', or write $$( for a literal $(.".formatted(DEEPEST));
     }
 
     private Node sum(String expression) {

@@ -114,6 +114,13 @@ public final class DesignFile {
         }
     }
 
+    private static void requireWithinLimit(Path file, long size) throws UnusableFileException {
+        if (size > MAX_BYTES) {
+            throw unusable(FileNames.of(file), 0,
+                    "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
+        }
+    }
+
     /// The text of a file that may hold a design or a configuration.
     ///
     /// @throws UnusableFileException if it is too large or not UTF-8
@@ -123,11 +130,13 @@ public final class DesignFile {
             if (Files.isDirectory(file)) {
                 throw new IOException(file + " cannot be read: it is a directory.");
             }
-            if (Files.size(file) > MAX_BYTES) {
-                throw unusable(FileNames.of(file), 0,
-                        "The file is larger than the limit of %d million bytes.".formatted(MAX_BYTES / 1_000_000));
+            requireWithinLimit(file, Files.size(file));
+            try (InputStream in = Files.newInputStream(file)) {
+                // A pipe states no size.
+                byte[] bytes = in.readNBytes((int) MAX_BYTES + 1);
+                requireWithinLimit(file, bytes.length);
+                return decoded(file, bytes);
             }
-            return decoded(file, Files.readAllBytes(file));
         } catch (FileSystemException wrong) {
             throw unreadable(file, wrong);
         }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.designfile.form.ItemLimit;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.CommentFitting;
 import org.quorate.designfile.yaml.Comments;
@@ -82,17 +83,18 @@ public final class DesignText {
     /// Reads a design from a tree that was assembled in memory.
     ///
     /// @return empty if the tree has errors, which are then among the problems
-    public static Optional<Design> fromTree(Node root, Problems problems) {
-        Optional<Parsed> parsed = parse(new YamlReader.Document(root, List.of()), problems, true);
-        parsed.ifPresent(read -> Limits.exceededBy(read.design().topology()).forEach(excess -> problems.error(Place.NONE, excess.message())));
+    public static Optional<Design> fromTree(Node root, List<ItemLimit> limits, Problems problems) {
+        Optional<Parsed> parsed = parse(new YamlReader.Document(root, List.of()), limits, problems, true);
+        parsed.ifPresent(read -> Limits.exceededBy(read.design().topology())
+                .forEach(excess -> problems.error(place(excess, read.places()), excess.message())));
         return parsed.filter(_ -> !problems.areFatal()).map(Parsed::design);
     }
 
     private static Parsed parse(String name, String text, boolean whole) throws UnusableFileException {
         Problems problems = new Problems();
-        Optional<Parsed> parsed = YamlReader.read(text, problems).flatMap(document -> parse(document, problems, whole));
+        Optional<Parsed> parsed = YamlReader.read(text, problems).flatMap(document -> parse(document, List.of(), problems, whole));
         if (problems.areFatal() || parsed.isEmpty()) {
-            throw new UnusableFileException(name, whole ? draft(text).problems() : problems.errors());
+            throw new UnusableFileException(name, whole && !problems.isPastLimit() ? draft(text).problems() : problems.errors());
         }
         Parsed read = parsed.get();
         List<FileProblem> excesses = Limits.exceededBy(read.design().topology()).stream().map(excess -> problem(excess, read.places())).toList();
@@ -102,18 +104,23 @@ public final class DesignText {
         return new Parsed(read.design(), read.comments().in(text), read.warnings(), read.version(), read.places(), read.shortForms());
     }
 
-    private static FileProblem problem(Limits.Excess excess, Places places) {
-        Place place = excess.element().map(id -> places.of(id, excess.key())).orElseGet(() -> places.ofSetting("resourceDefaults", excess.key()))
+    private static Place place(Limits.Excess excess, Places places) {
+        return excess.element().map(id -> places.of(id, excess.key())).orElseGet(() -> places.ofSetting("resourceDefaults", excess.key()))
                 .orElse(Place.NONE);
+    }
+
+    private static FileProblem problem(Limits.Excess excess, Places places) {
+        Place place = place(excess, places);
         return new FileProblem(Severity.ERROR, place.line(), place.column(), excess.message());
     }
 
-    private static Optional<Parsed> parse(YamlReader.Document document, Problems problems, boolean whole) {
+    private static Optional<Parsed> parse(YamlReader.Document document, List<ItemLimit> limits, Problems problems, boolean whole) {
         Optional<Migrations.Migrated> migrated = Migrations.toCurrent(document.root(), problems);
         if (migrated.isEmpty()) {
             return Optional.empty();
         }
         Reading reading = new Reading(problems, migrated.get().from(), "");
+        limits.forEach(reading::limit);
         Mapping root = migrated.get().root();
         Optional<DesignDocument> read = DocumentForms.DOCUMENT.read(root, "The design", reading);
         if (whole) {

@@ -35,7 +35,8 @@ public record Draft(List<FileProblem> problems, Optional<DesignText.Parsed> rest
         Optional<Node> root = YamlReader.readMended(text, problems, leftOut::set);
         if (root.isEmpty()) {
             Problems first = new Problems();
-            YamlReader.read(text, first);
+            // A long text is not mended, so its syntax can be right.
+            YamlReader.read(text, first).ifPresent(document -> read(document.root(), first, ""));
             return new Draft((problems.areFatal() ? problems : first).errors(), Optional.empty(), Set.of());
         }
         String unread = Objects.requireNonNullElse(leftOut.get(), "");
@@ -43,7 +44,7 @@ public record Draft(List<FileProblem> problems, Optional<DesignText.Parsed> rest
         Set<String> lost = unread.lines().flatMap(line -> List.of(line.split("[^\\w.-]+")).stream())
                 .collect(Collectors.toCollection(HashSet::new));
         Problems wrong = problems;
-        for (int round = 0; rest.isEmpty() && round < MOST_ROUNDS && (round == 0 || wrong.areFatal()); round++) {
+        for (int round = 0; rest.isEmpty() && !wrong.isPastLimit() && round < MOST_ROUNDS && (round == 0 || wrong.areFatal()); round++) {
             Set<Place> places =
                     wrong.errors().stream().map(problem -> new Place(problem.line(), problem.column())).collect(Collectors.toSet());
             root = Optional.of(without(root.get(), places, lost));

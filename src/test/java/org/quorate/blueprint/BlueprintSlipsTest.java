@@ -56,6 +56,14 @@ class BlueprintSlipsTest {
     }
 
     @Test
+    void theLineThatExceedsTheLimitIsNamed() throws IOException {
+        write(SHOP.formatted("if: $(cache)") + "      - {primitive: a1..a1000, agent: \"systemd:a\"}\n".repeat(2)
+                + "      - {primitive: c1..c1000, agent: \"systemd:c\"}\n".repeat(2));
+
+        assertThatThrownBy(() -> combination("shop").create(Map.of())).hasMessageMatching(".*shop.yaml:11:.* limit of 3000 resources.*");
+    }
+
+    @Test
     void newAndAddPrintTheWarningWithItsLine(@TempDir Path output) throws IOException {
         String blueprint = write(SHOP.formatted("if: $(size) = lagre"));
         String design = output.resolve("design.yaml").toString();

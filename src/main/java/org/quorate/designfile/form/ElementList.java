@@ -45,6 +45,9 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
             reading.unexpected(node, what, "a list");
             return Optional.empty();
         }
+        if (!isWithinLimits(sequence, what, reading)) {
+            return Optional.empty();
+        }
         List<T> all = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         Mapping common = NOTHING;
@@ -81,6 +84,34 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
         }
         reading.members(what, members);
         return isComplete ? Optional.of(all) : Optional.empty();
+    }
+
+    /// Counts what the items stand for, without expanding a range.
+    private boolean isWithinLimits(Sequence list, String what, Reading reading) {
+        Mapping common = NOTHING;
+        for (Node item : list.items()) {
+            if (reading.isPastLimit()) {
+                break;
+            }
+            if (defaults(item).orElse(null) instanceof Mapping mapping) {
+                common = mapping;
+            } else if (item instanceof Mapping mapping && items instanceof Keyed keyed && reading.version() >= VERSION) {
+                int copies = keyed.nameKey(mapping).flatMap(key -> text(mapping, key))
+                        .filter(name -> isRange(name) && mapping.value("id").isEmpty()).flatMap(NameRange::in).filter(NameRange::isUsable)
+                        .map(range -> (int) range.span().size()).orElse(1);
+                reading.count(what, item, copies, size(completed(mapping, common, keyed.keys(mapping))));
+            }
+        }
+        return !reading.isPastLimit();
+    }
+
+    /// The number of values, including keys, as the YAML reader counts them.
+    private static long size(Node node) {
+        return 1 + switch (node) {
+            case Scalar _ -> 0;
+            case Sequence sequence -> sequence.items().stream().mapToLong(ElementList::size).sum();
+            case Mapping mapping -> mapping.entries().stream().mapToLong(entry -> 1 + size(entry.value())).sum();
+        };
     }
 
     private void refuseUnknownKeys(Mapping defaults, String list, Reading reading) {

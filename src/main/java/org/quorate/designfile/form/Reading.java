@@ -3,6 +3,7 @@ package org.quorate.designfile.form;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -12,6 +13,7 @@ import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.designfile.yaml.Problems;
+import org.quorate.designfile.yaml.YamlReader;
 import org.quorate.finding.Similar;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -42,6 +44,9 @@ public final class Reading {
     private @Nullable ElementId current;
     private final Map<String, List<Owner>> partOwners = new HashMap<>();
 
+    private final Map<ItemLimit, Long> itemCounts = new LinkedHashMap<>();
+    private long values;
+
     public Reading(Problems problems) {
         this(problems, 0, "");
     }
@@ -52,6 +57,31 @@ public final class Reading {
         this.problems = problems;
         this.version = version;
         this.leftOut = leftOut;
+    }
+
+    public void limit(ItemLimit limit) {
+        itemCounts.put(limit, 0L);
+    }
+
+    /// Counts an item of a list before it is expanded, and reports it if it exceeds a limit.
+    ///
+    /// @param size the number of values in each of its copies
+    void count(String list, Node item, int copies, long size) {
+        values += copies * size;
+        if (values > YamlReader.MAX_NODES) {
+            problems.pastLimit(item.place(), "With its ranges and defaults, the file exceeds the limit of %d million values."
+                    .formatted(YamlReader.MAX_NODES / 1_000_000));
+        }
+        itemCounts.replaceAll((limit, count) -> limit.lists().test(list) ? count + copies : count);
+        itemCounts.forEach((limit, count) -> {
+            if (count > limit.most()) {
+                problems.pastLimit(item.place(), limit.message());
+            }
+        });
+    }
+
+    boolean isPastLimit() {
+        return problems.isPastLimit();
     }
 
     /// Something that has to be there is not.
@@ -116,6 +146,9 @@ public final class Reading {
 
     /// Reports the references that lead nowhere or to the wrong kind; to be called when everything is read.
     public void checkReferences() {
+        if (isPastLimit()) {
+            return;
+        }
         for (Reference reference : references) {
             @Nullable Met met = elements.get(reference.id());
             @Nullable Class<? extends Element> twin = twins.get(reference.id());

@@ -17,8 +17,22 @@ public final class Problems {
     private final List<FileProblem> warnings = new ArrayList<>();
 
     private boolean isAgain;
+    private boolean isPastLimit;
+
+    /// Reports the place at which reading stops. Later errors are dropped, because the unread rest would cause them.
+    public void pastLimit(Place place, String message) {
+        error(place, message);
+        isPastLimit = true;
+    }
+
+    public boolean isPastLimit() {
+        return isPastLimit;
+    }
 
     public void error(Place place, String message) {
+        if (isPastLimit) {
+            return;
+        }
         if (!isAgain || errors.stream().noneMatch(error -> error.line() == place.line() && error.column() == place.column())) {
             add(errors, Severity.ERROR, place, message);
         }

@@ -32,7 +32,7 @@ public final class YamlReader {
 
     private static final int MAX_CHARACTERS = 32 * 1024 * 1024;
     static final int MAX_DEPTH = 640;
-    private static final int MAX_NODES = 2_000_000;
+    public static final int MAX_NODES = 2_000_000;
 
     private final String text;
     private final Problems problems;
