@@ -124,7 +124,8 @@ final class MetadataXml {
 
     private void start(int depth) throws XMLStreamException {
         if (depth > DEEPEST || parameters.size() > MOST_PARAMETERS || actions.size() > MOST_PARAMETERS) {
-            throw new XMLStreamException("the metadata exceeds the size limit");
+            throw new XMLStreamException("the metadata exceeds the limit of %d parameters, %1$d actions or %2$d levels"
+                    .formatted(MOST_PARAMETERS, DEEPEST));
         }
         switch (xml.getLocalName()) {
             case "resource-agent" -> text = shortened(attribute(xml, "shortdesc").orElse(""));

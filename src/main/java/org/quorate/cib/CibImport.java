@@ -1,14 +1,20 @@
 package org.quorate.cib;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SourceEntry;
+import org.quorate.finding.SourceEntry.Owner;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Cluster;
 import org.quorate.model.Corosync;
@@ -38,20 +44,38 @@ public final class CibImport {
     /// @param keepSecrets whether passwords stay in the design; else each is replaced by a name
     /// @throws UnusableFileException if it is not well-formed, could harm, or is no CIB
     public static CibParts parts(String file, String text, boolean keepSecrets) throws UnusableFileException {
+        return parts(file, text, keepSecrets, () -> CibPositions.of(file, text));
+    }
+
+    /// @param positions the lines of the input from which the text was created
+    public static CibParts parts(String file, String text, boolean keepSecrets, Supplier<List<SourceEntry>> positions)
+            throws UnusableFileException {
         CibReader.Document document = CibReader.read(file, text);
         CibImport cibImport = new CibImport(new Reading(keepSecrets, FixedIds.of(document.cib())));
         Cluster cluster = cibImport.read(document.cib());
-        refuseExcesses(file, new Topology(Elements.of(cibImport.elements), cluster, Intentions.NONE));
+        refuseExcesses(file, new Topology(Elements.of(cibImport.elements), cluster, Intentions.NONE), positions);
         List<FileProblem> problems = Stream.concat(document.notes().stream(), cibImport.reading.problems().stream()).toList();
         return new CibParts(cluster, cibImport.elements, problems);
     }
 
-    private static void refuseExcesses(String file, Topology topology) throws UnusableFileException {
-        List<FileProblem> excesses =
-                Limits.exceededBy(topology).stream().map(excess -> new FileProblem(Severity.ERROR, 0, 0, excess.message())).toList();
+    private static void refuseExcesses(String file, Topology topology, Supplier<List<SourceEntry>> positions) throws UnusableFileException {
+        List<Limits.Excess> excesses = Limits.exceededBy(topology);
         if (!excesses.isEmpty()) {
-            throw new UnusableFileException(file, excesses);
+            Map<Owner, List<SourceEntry>> entries = positions.get().stream().collect(Collectors.groupingBy(SourceEntry::owner));
+            throw new UnusableFileException(file, excesses.stream().map(excess -> problem(file, excess, topology, entries))
+                    .sorted(Comparator.comparingInt(FileProblem::line)).toList());
         }
+    }
+
+    /// At the line of the option, or else at the start of its object.
+    private static FileProblem problem(String file, Limits.Excess excess, Topology topology, Map<Owner, List<SourceEntry>> entries) {
+        Owner owner = excess.element().flatMap(topology::find).map(element -> new Owner(SourceEntry.Kind.CIB_OBJECT, element.name()))
+                .orElse(Owner.CLUSTER);
+        List<SourceEntry> own = entries.getOrDefault(owner, List.of());
+        Optional<SourceEntry> entry = Stream.concat(own.stream().filter(each -> each.option().equals(excess.key())),
+                own.stream().filter(SourceEntry::isStart)).findFirst();
+        FileProblem problem = new FileProblem(Severity.ERROR, entry.map(SourceEntry::line).orElse(0), 0, excess.message());
+        return entry.map(SourceEntry::file).filter(other -> !other.equals(file)).map(problem::in).orElse(problem);
     }
 
     private Cluster read(XmlCib cib) {

@@ -102,7 +102,7 @@ public final class Importer {
             told.addAll(listing.problems());
             omittedLines = omittedLines.plus(listing.omittedLines());
             positions.addFirst(listing.positions());
-            CibParts parts = CibImport.parts(name, listing.cib(), keepSecrets);
+            CibParts parts = CibImport.parts(name, listing.cib(), keepSecrets, listing.positions());
             parts.problems().forEach(problem -> told.add(problem.in(name)));
             cib = Optional.of(new CibParts(parts.cluster().withName(listing.clusterName()).withSbd(listing.sbd())
                     .withUnknown(listing.unknown()), parts.elements(), List.of()));

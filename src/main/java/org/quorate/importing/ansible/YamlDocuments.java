@@ -49,6 +49,9 @@ final class YamlDocuments {
 
     /// @throws UnreadableException if the text is not YAML or is too large
     static YamlDocuments parse(String text) {
+        if (text.length() > MAX_CHARACTERS) {
+            throw new UnreadableException(1, "The file exceeds the limit of %d million characters.".formatted(MAX_CHARACTERS / 1_000_000));
+        }
         YamlDocuments documents = new YamlDocuments(text);
         try {
             while (documents.events.hasNext()) {

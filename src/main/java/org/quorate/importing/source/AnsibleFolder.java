@@ -169,12 +169,16 @@ final class AnsibleFolder {
     }
 
     /// Returns a file, or the files of a folder in the order in which Ansible applies them.
-    private static List<Path> filesIn(Path path, int depth) throws IOException {
+    private List<Path> filesIn(Path path, int depth) throws IOException {
         if (Files.isRegularFile(path)) {
             return List.of(path);
         }
+        if (depth >= DEEPEST) {
+            warn(path, "This folder is not read, because it exceeds the limit of %d nested folders.".formatted(DEEPEST));
+            return List.of();
+        }
         List<Path> found = new ArrayList<>();
-        for (Path entry : depth < DEEPEST ? entries(path) : List.<Path>of()) {
+        for (Path entry : entries(path)) {
             if (nameOf(entry).matches(Files.isDirectory(entry) ? "[^.]+" : "[^.]+|.*\\.(?:ya?ml|json)")) {
                 found.addAll(filesIn(entry, depth + 1));
             }

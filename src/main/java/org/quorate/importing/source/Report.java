@@ -145,7 +145,7 @@ final class Report {
                 if (attributes.isRegularFile()) {
                     files.add(file);
                 }
-                return files.size() < Archive.MOST_ENTRIES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+                return files.size() <= Archive.MOST_ENTRIES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override
@@ -154,6 +154,10 @@ final class Report {
                 return FileVisitResult.CONTINUE;
             }
         });
+        if (files.size() > Archive.MOST_ENTRIES) {
+            throw Source.unusable(report.name, "The folder exceeds the limit of %d million files. Import only the files that you need."
+                    .formatted(Archive.MOST_ENTRIES / 1_000_000));
+        }
         for (Path file : files.stream().sorted(FileNames.ORDER).toList()) {
             try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
                 report.file(FileNames.of(folder.relativize(file)), in);
@@ -183,10 +187,14 @@ final class Report {
         for (Path node : nodes) {
             try (Stream<Path> files = Files.find(node, DEEPEST_OF_NODE, (file, attributes) -> attributes.isRegularFile()
                     && (SURVEYS.matcher(FileNames.of(file)).find() || SAVED.matcher(FileNames.of(file.getFileName())).matches()))) {
-                for (Path file : files.sorted(FileNames.ORDER).limit(MOST_OF_NODE).toList()) {
+                List<Path> sorted = files.sorted(FileNames.ORDER).toList();
+                if (sorted.size() > MOST_OF_NODE) {
+                    report.tell(Severity.WARNING, "%s exceeds the limit of %d files for one node. %s and the later files were skipped."
+                            .formatted(node.getFileName(), MOST_OF_NODE, sorted.get(MOST_OF_NODE).getFileName()));
+                }
+                for (Path file : sorted.stream().limit(MOST_OF_NODE).toList()) {
                     try (InputStream in = Files.newInputStream(file)) {
-                        report.survey(new NamedText(FileNames.of(file), new String(in.readNBytes(LONGEST_SURVEY), StandardCharsets.UTF_8),
-                                FileNames.of(node.getFileName())));
+                        report.survey(FileNames.of(file), in, FileNames.of(node.getFileName()));
                     }
                 }
             } catch (IOException | UncheckedIOException unreadable) {
@@ -218,15 +226,16 @@ final class Report {
             states.computeIfAbsent(node(path), _ -> new HashSet<>()).add(file);
             keptOfOthers += GLANCE;
         } else if (SURVEYS.matcher(path).find()) {
-            survey(new NamedText(name + "/" + path, new String(in.readNBytes(LONGEST_SURVEY), StandardCharsets.UTF_8), node(path)));
+            survey(name + "/" + path, in, node(path));
         } else if (CONFIGURATIONS.contains(file) || isOlder(file)) {
             read(path, in, isOlder(file) ? 2 : 0);
         } else if (!PRIVATE.matcher(file).matches()) {
             other(path, in);
         }
         if (keptOfCibs + keptOfOthers + (long) GLANCE * told.size() > MOST_KEPT) {
-            throw Source.unusable(name, "The configuration files total more than %d MiB. Unpack the files you need, and import only those."
-                    .formatted(MOST_KEPT >> 20));
+            throw Source.unusable(name,
+                    "The configuration files total more than %d MiB with %s. Unpack the files you need, and import only those."
+                            .formatted(MOST_KEPT >> 20, path));
         }
     }
 
@@ -272,6 +281,14 @@ final class Report {
             told.add(none.problems().getFirst().in(file));
         } catch (IOException damaged) {
             told.add(Source.damaged(file, damaged).problems().getFirst().in(file));
+        }
+    }
+
+    private void survey(String file, InputStream in, String node) throws IOException {
+        survey(new NamedText(file, new String(in.readNBytes(LONGEST_SURVEY), StandardCharsets.UTF_8), node));
+        if (in.read() >= 0) {
+            told.add(new FileProblem(Severity.WARNING, 0, 0,
+                    "The file exceeds the limit of %d MiB for a host's data. The rest was skipped.".formatted(LONGEST_SURVEY >> 20), file));
         }
     }
 
