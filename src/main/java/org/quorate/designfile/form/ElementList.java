@@ -98,7 +98,7 @@ public record ElementList<T extends Element>(Form<? extends T> items) implements
             } else if (item instanceof Mapping mapping && items instanceof Keyed keyed && reading.version() >= VERSION) {
                 int copies = keyed.nameKey(mapping).flatMap(key -> text(mapping, key))
                         .filter(name -> isRange(name) && mapping.value("id").isEmpty()).flatMap(NameRange::in).filter(NameRange::isUsable)
-                        .map(range -> (int) range.span().size()).orElse(1);
+                        .map(range -> range.span().size()).orElse(1);
                 reading.count(what, item, copies, size(completed(mapping, common, keyed.keys(mapping))));
             }
         }
