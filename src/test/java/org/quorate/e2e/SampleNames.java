@@ -11,6 +11,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.finding.UnusableFileException;
 
 /// Keeps the names and addresses of the samples out of live tests. A shared name can hide a fault: Debian's default node is `node1` too.
 final class SampleNames {
@@ -36,10 +40,22 @@ final class SampleNames {
         Set<String> found = new HashSet<>();
         try (Stream<Path> files = Files.walk(Path.of("samples"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                NAME_OR_ADDRESS.matcher(Files.readString(file)).results()
+                NAME_OR_ADDRESS.matcher(expanded(file)).results()
                         .forEach(match -> found.add(match.group(1) == null ? match.group(2) : match.group(1)));
             }
         }
         return found;
+    }
+
+    /// A range hides the names and addresses of its objects.
+    private static String expanded(Path file) throws IOException {
+        if (!file.toString().endsWith(".yaml")) {
+            return Files.readString(file);
+        }
+        try {
+            return DesignText.print(DesignFile.read(file).design(), Comments.NONE);
+        } catch (UnusableFileException unusable) {
+            throw new IOException(unusable);
+        }
     }
 }
