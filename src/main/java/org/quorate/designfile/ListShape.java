@@ -112,8 +112,16 @@ record ListShape(List<Member> members, Set<String> same) {
         Set<String> known = present.stream().map(ShortForms::label).collect(Collectors.toSet());
         int end = items.size() - (int) items.reversed().stream().takeWhile(item -> !known.contains(ShortForms.label(item))).count();
         List<Node> shaped = new ArrayList<>();
+        boolean isRepeated = false;
         for (Node item : of(items.subList(0, end), present, false, ranges)) {
-            shaped.addAll(outsideDefaults(item, present));
+            List<Node> outside = outsideDefaults(item, present);
+            // neighbours share one end of the defaults
+            boolean followsRepeated = outside.size() > 1 && isRepeated;
+            if (followsRepeated) {
+                shaped.removeLast();
+            }
+            shaped.addAll(outside.subList(followsRepeated ? 1 : 0, outside.size()));
+            isRepeated = outside.size() == 3;
         }
         if (end < items.size() && members.stream().anyMatch(member -> member.elements().isEmpty())) {
             shaped.add(defaults(NOTHING));
@@ -125,8 +133,7 @@ record ListShape(List<Member> members, Set<String> same) {
     /// Ends the defaults before an item that has lost one of their values, and repeats them for the items after it.
     private List<Node> outsideDefaults(Node item, List<Node> present) {
         String label = ShortForms.label(item);
-        int place = IntStream.range(0, members.size())
-                .filter(i -> members.get(i).isSingle() && members.get(i).elements().getFirst().value().equals(label)).findFirst().orElse(0);
+        int place = placeOfSingle(label);
         Node common = defaultsAbove(place).orElse(NOTHING);
         boolean hasLostDefault = present.stream().anyMatch(old -> ShortForms.label(old).equals(label) && hasLost(common, old, item));
         if (!hasLostDefault) {
@@ -134,6 +141,30 @@ record ListShape(List<Member> members, Set<String> same) {
         }
         boolean isLast = place + 1 == members.size() || members.get(place + 1).elements().isEmpty();
         return isLast ? List.of(defaults(NOTHING), item) : List.of(defaults(NOTHING), item, defaults(common));
+    }
+
+    /// The old items for [#ended]. An item that leaves its defaults lacks their keys here, so that it gets them in the same change.
+    List<Node> beforeEnded(List<Node> items, List<Node> wanted) {
+        Map<String, Node> next = wanted.stream().collect(Collectors.toMap(ShortForms::label, item -> item, (first, _) -> first));
+        List<Node> before = new ArrayList<>();
+        for (Node item : items) {
+            int place = placeOfSingle(ShortForms.label(item));
+            if (defaultsAbove(place).orElse(NOTHING) instanceof Mapping common && item instanceof Mapping old
+                    && hasLost(common, old, next.getOrDefault(ShortForms.label(item), old))) {
+                Set<String> inherited = new HashSet<>(common.names());
+                inherited.removeAll(members.get(place).written().names());
+                before.add(old.withEntries(old.entries().stream().filter(entry -> !inherited.contains(entry.name())).toList()));
+            } else {
+                before.add(item);
+            }
+        }
+        return before;
+    }
+
+    /// Returns 0 for any other item, because no defaults are above the first one.
+    private int placeOfSingle(String label) {
+        return IntStream.range(0, members.size())
+                .filter(i -> members.get(i).isSingle() && members.get(i).elements().getFirst().value().equals(label)).findFirst().orElse(0);
     }
 
     private static boolean hasLost(Node common, Node old, Node next) {

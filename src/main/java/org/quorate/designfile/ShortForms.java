@@ -183,7 +183,8 @@ record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set
             List<Node> wanted = items(after, list.getKey());
             Map<Integer, Mapping> was = isJoined ? shape.ranges(present, wanted, true) : Map.of();
             Map<Integer, Mapping> is = isJoined ? shape.ranges(wanted, present, false) : Map.of();
-            before = changed(before, list.getKey(), items -> isKept ? shape.of(items, present, true, common(was, is)) : List.of());
+            before = changed(before, list.getKey(), items -> !isKept ? List.of()
+                    : shape.of(keep == Keep.ENDED ? shape.beforeEnded(items, wanted) : items, present, true, common(was, is)));
             after = changed(after, list.getKey(), items -> !isKept ? items
                     : keep == Keep.ENDED ? shape.ended(items, present, common(is, was)) : shape.of(items, present, false, common(is, was)));
         }

@@ -56,6 +56,18 @@ class EditedSampleTest {
     }
 
     @Test
+    void neighboursThatLoseADefaultAreWrittenOutTogether() throws UnusableFileException {
+        String expanded = DesignText.print(sample.design(), Comments.NONE);
+        String unplugged = expanded.replaceAll("(10.0.9.1[67], port: \\{network: management), through: sw-m1", "$1");
+
+        String saved = saved(DesignText.parse("expanded.yaml", unplugged).design());
+
+        assertThat(saved).contains("{node: node01..node16, platform: Debian 12}")
+                .containsSubsequence("node05", "- defaults: {}", "node06", "node07", "- defaults:", "node08");
+        assertThat(saved.substring(saved.indexOf("name: node06"), saved.indexOf("name: node07"))).doesNotContain("defaults");
+    }
+
+    @Test
     void aDeletedFeedLeavesAListInTheDefaults() {
         Design next = Edit.remove("Delete", List.of(ElementId.of("feed-a"))).apply(sample.design());
 

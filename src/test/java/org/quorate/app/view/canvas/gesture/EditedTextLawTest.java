@@ -31,7 +31,8 @@ class EditedTextLawTest {
 
     static Stream<Arguments> seeds() {
         // these remove from and add to lists in brackets that have comments and ranges
-        LongStream rare = LongStream.of(19, 31, 39, 44, 55, 96);
+        // 12 and 16 take a host out of its defaults
+        LongStream rare = LongStream.of(12, 16, 19, 31, 39, 44, 55, 96);
         return LongStream.concat(LongStream.range(0, Long.getLong("quorate.texts", 8)), rare).distinct().boxed()
                 .flatMap(seed -> Stream.of(Arguments.of("src/test/resources/fixed-designs", seed), Arguments.of("samples", seed)));
     }
