@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
@@ -139,9 +140,10 @@ class CableOverlaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.38, 0.3})
-    void thePlacementOverlayPinsEachDatabase(double zoom) {
-        assertThat(DRAWING.links(View.at(zoom), new LinkSet(Set.of(), Overlay.PLACEMENT.kinds())))
+    @CsvSource({"0.38, false", "0.3, false", "0.25, true"})
+    void thePlacementOverlayPinsEachDatabase(double zoom, boolean hasPortLabels) {
+        Drawing drawing = hasPortLabels ? new Drawing(DRAWING.scene().withPortLabels(), new BundledFonts()) : DRAWING;
+        assertThat(drawing.links(View.at(zoom), new LinkSet(Set.of(), Overlay.PLACEMENT.kinds())))
                 .filteredOn(group -> group.id().part().endsWith("pin")).hasSize(32);
     }
 }

@@ -55,8 +55,9 @@ class CablingLawTest {
     private static final TextMeasure FONTS = new BundledFonts();
     private static final String OPEN = "open";
 
+    /// Seed 867 once failed in the long proof.
     static LongStream seeds() {
-        return LongStream.range(0, 100);
+        return LongStream.concat(LongStream.range(0, 100), LongStream.of(867));
     }
 
     static LongStream moreSeeds() {

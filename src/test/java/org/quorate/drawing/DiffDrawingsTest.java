@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
@@ -136,20 +137,24 @@ class DiffDrawingsTest {
                 && one.bounds().overlaps(other.bounds())).map(other -> one.id() + " lies over " + other.id()));
     }
 
-    private static DiffDrawings withoutTwoDevicesAndOthersChanged() {
+    private static DiffDrawings withoutTwoDevicesAndOthersChanged(Function<Design, Scene> scene) {
         Design before = before();
         List<Primitive> devices = before.topology().all(Primitive.class).filter(Primitive::isFenceDevice).toList();
         Design after =
                 Edit.remove("", devices.stream().filter(device -> device.name().startsWith("fence-pdu-c")).map(Primitive::id).toList())
                         .apply(before);
-        return DiffDrawings.of(Scene.of(before), Scene.of(after), devices.stream().map(Primitive::id).toList(), new BundledFonts());
+        return DiffDrawings.of(scene.apply(before), scene.apply(after), devices.stream().map(Primitive::id).toList(), new BundledFonts());
     }
 
     @Test
     void devicesThatGoWithTheirFrameHaveAMinusAndEverySignCanBeRead() {
-        DiffDrawings over = withoutTwoDevicesAndOthersChanged();
+        assertSigns(withoutTwoDevicesAndOthersChanged(Scene::of), 1, 0.6, 0.5);
+        assertSigns(withoutTwoDevicesAndOthersChanged(design -> Scene.of(design).withPortLabels()), 1, 0.6, 0.38);
+    }
+
+    private static void assertSigns(DiffDrawings over, double... zooms) {
         for (Drawing drawing : List.of(over.over(), over.before())) {
-            for (double zoom : new double[] {1, 0.6, 0.5}) {
+            for (double zoom : zooms) {
                 List<Group> groups = drawing.list(View.at(zoom), LinkSet.NONE).groups();
                 assertThat(groups).as("at " + zoom).filteredOn(group -> group.name().equals("removed")).hasSize(2);
                 assertThat(groups).filteredOn(group -> group.layer() == Group.Layer.MARKS)
@@ -160,7 +165,7 @@ class DiffDrawingsTest {
 
     @Test
     void framesAndSignsLeaveTheNamesAlone() {
-        Drawing drawing = withoutTwoDevicesAndOthersChanged().over();
+        Drawing drawing = withoutTwoDevicesAndOthersChanged(Scene::of).over();
         assertThat(LegibilityTest.ZOOMS.stream()
                 .flatMap(zoom -> Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), new BundledFonts()).stream())).isEmpty();
     }

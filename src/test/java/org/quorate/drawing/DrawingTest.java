@@ -58,6 +58,10 @@ class DrawingTest {
                 List.of(findings)), FONTS);
     }
 
+    private static Drawing labelled(Drawing plain) {
+        return new Drawing(plain.scene().withPortLabels(), FONTS);
+    }
+
     private static Design sample() {
         return FixedDesigns.named("three-node-remotes-guests");
     }
@@ -97,6 +101,7 @@ class DrawingTest {
         List<Long> counts = Stream.of(1.0, 0.6, 0.3, 0.1).map(zoom -> texts(drawing.list(View.at(zoom), LinkSet.NONE)).count()).toList();
         assertThat(counts).isSortedAccordingTo(java.util.Comparator.reverseOrder());
         assertThat(texts(drawing.list(View.at(0.39), LinkSet.NONE)).map(Shape.Text::text)).contains("node1", "rack-a");
+        assertThat(texts(labelled(drawing).list(View.at(0.3), LinkSet.NONE)).map(Shape.Text::text)).contains("node1", "rack-a");
     }
 
     @Test
@@ -110,10 +115,14 @@ class DrawingTest {
 
     @Test
     void nothingJumpsWhenTheLevelChanges() {
-        Drawing drawing = drawing(sample());
+        assertNothingJumps(drawing(sample()), 0.74, 0.55, 0.47);
+        assertNothingJumps(labelled(drawing(sample())), 0.74, 0.5, 0.4);
+    }
+
+    private static void assertNothingJumps(Drawing drawing, Double... zooms) {
         Set<Box.Kind> stable = Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE);
         drawing.scene().arrangement().boxes().stream().filter(placed -> stable.contains(placed.kind())).forEach(placed ->
-                Stream.of(0.74, 0.55, 0.47).map(View::at).forEach(view ->
+                Stream.of(zooms).map(View::at).forEach(view ->
                         assertThat(drawing.scene().seen(view).find(placed.id())).hasValueSatisfying(seen -> assertThat(seen.bounds()).isEqualTo(placed.bounds()))));
     }
 

@@ -360,7 +360,11 @@ class StandingsTest {
     }
 
     private static DisplayList settled(String failed, double zoom) throws UnclearEventException {
-        return new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(at(play(failed), 1_000_000), Optional.empty()))
+        return settled(new Scene(design, facts, arrangement, List.of()), failed, zoom);
+    }
+
+    private static DisplayList settled(Scene scene, String failed, double zoom) throws UnclearEventException {
+        return new Drawing(scene, FONTS, new Prospect(at(play(failed), 1_000_000), Optional.empty()))
                 .showing(FencingOverlay.LINKS)
                 .list(View.at(zoom), LinkSet.NONE);
     }
@@ -441,7 +445,11 @@ class StandingsTest {
 
     @Test
     void signsLieOnTheirFenceDevicesAndNoFrameCutsAGuest() throws UnclearEventException {
-        DisplayList list = settled("rack-a", 0.56);
+        assertSignsOnDevices(settled("rack-a", 0.56));
+        assertSignsOnDevices(settled(new Scene(design, facts, arrangement, List.of()).withPortLabels(), "rack-a", 0.43));
+    }
+
+    private static void assertSignsOnDevices(DisplayList list) {
         assertThat(Legibility.faults(list, FONTS)).noneMatch(fault -> fault.contains("guest2") || fault.contains("pdu-a1"));
         List<Rect> cells = list.groups().stream().filter(group -> group.name().startsWith("fence device")).flatMap(group -> group.shapes().stream().limit(1))
                 .filter(Shape.Fill.class::isInstance).map(ground -> ((Shape.Fill) ground).rect()).toList();

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -186,10 +187,12 @@ public class LegibilityTest {
                 .isEmpty();
     }
 
-    @Test
-    void aPowerUnitWithoutRoomForItsNameIsNoBlankBox() {
-        Drawing drawing = drawing("three-node-remotes-guests");
-        View view = View.at(0.4);
+    @ParameterizedTest
+    @CsvSource({"0.4, false", "0.32, true"})
+    void aPowerUnitWithoutRoomForItsNameIsNoBlankBox(double zoom, boolean hasPortLabels) {
+        Drawing plain = drawing("three-node-remotes-guests");
+        Drawing drawing = hasPortLabels ? new Drawing(plain.scene().withPortLabels(), FONTS) : plain;
+        View view = View.at(zoom);
         List<Placed> units = drawing.scene().seen(view).boxes().stream().filter(placed -> placed.kind() == Box.Kind.PDU).toList();
         assertThat(units.stream().flatMap(pdu -> drawing.group(pdu, view).shapes().stream()).filter(Shape.Text.class::isInstance)
                 .map(shape -> ((Shape.Text) shape).text())).contains("pdu-a1", "pdu-a2", "pdu-b1", "pdu-b2", "pdu-c1", "pdu-c2");
