@@ -39,6 +39,11 @@ class SimilarFindingsTest {
     }
 
     @Test
+    void threeOrdinaryFindingsAreListedInFull() {
+        assertThat(SimilarFindings.of(List.of(on("rack1"), on("rack2"), on("rack3")), ELEMENTS)).hasSize(3);
+    }
+
+    @Test
     void findingsAboutOneObjectStayApart() {
         assertThat(SimilarFindings.of(Collections.nCopies(5, on("rack1")), ELEMENTS)).hasSize(5);
     }
