@@ -104,12 +104,14 @@ final class RemoteNodeSteps {
 
     private ManualStep start(Daemon daemon) {
         String port = daemon.port().equals(Remote.DEFAULT_PORT) ? "" : "set PCMK_remote_port=" + daemon.port() + ", ";
-        boolean canAnswer = daemon.isEnabled() && (!daemon.isGuest() || letsRun(before, daemon.resource()));
+        boolean isStoppedVm = daemon.isGuest() && !letsRun(before, daemon.resource());
+        boolean canAnswer = daemon.isEnabled() && !isStoppedVm;
         String check = canAnswer ? "push first checks that %s answers.".formatted(daemon.address())
                 : "push cannot check this, because the node is disabled or its VM does not run yet.";
-        return ManualStep.before("On %s, install this cluster's %s, %sopen TCP port %s, and enable and start pacemaker_remote. %s %s"
+        return ManualStep.before("On %s, install this cluster's %s, %sopen TCP port %s, and enable and start pacemaker_remote. %s %s%s"
                 .formatted(daemon.node(), KEY, port, daemon.port(),
-                        daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.", check));
+                        daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.", check,
+                        isStoppedVm ? " Then shut down the VM, because the cluster must start it." : ""));
     }
 
     private static List<ManualStep> move(Daemon old, Daemon daemon) {

@@ -53,8 +53,8 @@ class RemoteNodeLifeTest {
     @Test
     void aNewNodeGetsItsKeyFirst() {
         assertSteps(cluster(), withRemote("far", "10.0.0.31"), "^Before.*On far.*authkey.*push first checks");
-        assertSteps(withVm(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*restarts the VM. push first checks");
-        assertSteps(cluster(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*push cannot check");
+        assertSteps(withVm(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*restarts the VM. push first checks.* answers.$");
+        assertSteps(cluster(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*push cannot check.*shut down the VM");
     }
 
     @Test
