@@ -508,7 +508,7 @@ class CommandsTest {
     @Test
     void sweepsSayTogetherWhatIsAlike() {
         String out = run("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml").out();
-        assertThat(out).contains("\nweb01…32 ", "\ndb33…64 ", "Not counted: 64 more failures").doesNotContain("\nguest33 ");
+        assertThat(out).contains("\nweb01 to web32 ", "\ndb33 to db64 ", "Not counted: 64 more failures").doesNotContain("\nguest33 ");
         assertThat(out.lines().dropWhile(line -> !line.contains("single failures")).takeWhile(line -> !line.startsWith("Quorum:")))
                 .hasSizeBetween(1, 24);
         assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).containsIgnoringWhitespaces(" san-1; host:node01/port1; individually: guest01, ");
