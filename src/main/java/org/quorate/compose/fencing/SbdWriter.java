@@ -29,7 +29,9 @@ final class SbdWriter {
 
     Design write(Design design) {
         Design written = design;
-        if (wasUsed(FencingMethod.WATCHDOG) && !used.contains(FencingMethod.WATCHDOG)) {
+        // The property can be set although no level uses the watchdog. Beside disks, it is unsafe (FEN-41).
+        boolean addsDisks = used.contains(FencingMethod.SBD_DISK) && !wasUsed(FencingMethod.SBD_DISK);
+        if ((wasUsed(FencingMethod.WATCHDOG) || addsDisks) && !used.contains(FencingMethod.WATCHDOG)) {
             written = Changes.property(written, facts.option(), Optional.empty());
         }
         if ((wasUsed(FencingMethod.WATCHDOG) || wasUsed(FencingMethod.SBD_DISK)) && used.stream().noneMatch(FencingMethod::isSbd)) {
