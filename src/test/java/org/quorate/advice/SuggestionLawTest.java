@@ -11,15 +11,18 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -55,9 +58,17 @@ class SuggestionLawTest {
     @Property(tries = 300, seed = "3890912057916843277", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItIsForEverySample(@ForAll long seed) throws UnusableFileException {
-        if (!ProofSize.CURRENT.includes(seed)) {
-            return;
+        if (ProofSize.CURRENT.includes(seed)) {
+            checkAnySample(seed);
         }
+    }
+
+    @Example
+    void aNodeThatCouldNeverBeFencedGetsAnSbdDisk() throws UnusableFileException {
+        checkAnySample(-44);
+    }
+
+    private static void checkAnySample(long seed) throws UnusableFileException {
         Random random = new Random(seed);
         check(design(Templates.all().get(random.nextInt(Templates.all().size())).name(), random), random);
     }
@@ -97,12 +108,12 @@ class SuggestionLawTest {
         List<Advice> found = Advise.advisor(design).forScenario(instants).advice();
         assertThat(Advise.advisor(again(design)).forScenario(instants).advice()).as("a repeated search").extracting(Advice::text)
                 .containsExactlyElementsOf(found.stream().map(Advice::text).toList());
-        Set<String> knownErrors = found.isEmpty() ? Set.of() : errors(design);
+        Set<String> knownErrors = found.isEmpty() ? Set.of() : errors(design, _ -> true);
         for (Advice advice : found) {
             Design edited = advice.edit().apply(before);
             Design changed = again(edited);
             Facts facts = Facts.of(edited.topology());
-            Set<String> errors = errors(changed);
+            Set<String> errors = errors(changed, isNoImprovementOn(before));
             List<StepSymptom> left = StepSymptom.in(WhatIf.of(facts), instants);
 
             assertThat(knownErrors).as("%s: %s", instants, advice.text()).containsAll(errors);
@@ -111,7 +122,7 @@ class SuggestionLawTest {
                     .allMatch(symptom -> symptom.replay(facts).isEmpty());
             speaksOfWhatExists(advice, before, changed);
             before = edited;
-            knownErrors = errors;
+            knownErrors = errors(changed, _ -> true);
         }
         addsNoHarm(design, before, instants);
     }
@@ -125,8 +136,18 @@ class SuggestionLawTest {
                 .allMatch(hadNoQuorum.or(known::contains));
     }
 
-    private static Set<String> errors(Design design) {
-        return CHECKER.check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR)
+    /// DOM-02 reports a node that cannot be fenced after one failure. That is an improvement if the node could never be fenced before.
+    private static Predicate<Finding> isNoImprovementOn(Design before) {
+        Facts facts = Facts.of(before.topology());
+        return finding -> {
+            List<FencingMatrix.Row> rows =
+                    facts.fencingMatrix().rows().stream().filter(row -> finding.subjects().contains(row.node().element())).toList();
+            return !finding.rule().equals("DOM-02") || rows.isEmpty() || rows.stream().anyMatch(row -> row.verdict().isPossible());
+        };
+    }
+
+    private static Set<String> errors(Design design, Predicate<Finding> counts) {
+        return CHECKER.check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR).filter(counts)
                 // one that names fewer nodes than before is no new one
                 .flatMap(finding -> finding.subjects().isEmpty() ? Stream.of(finding.rule()) : finding.subjects().stream().map(id -> finding.rule() + " " + id))
                 .collect(Collectors.toSet());

@@ -35,6 +35,12 @@ class RandomFaultLawTest {
         onADesignWithAFault(-4);
     }
 
+    /// The exclusive location of a member does not confine its group. That shows only once the group can run in a guest node.
+    @Example
+    void withARemoteConnectionInTheGroupOfAConfinedService() {
+        onADesignWithAFault(-34012);
+    }
+
     @Property(tries = 1000, seed = "11", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void onAThousandFaults(@ForAll long seed) {

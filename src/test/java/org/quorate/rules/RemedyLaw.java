@@ -46,8 +46,8 @@ final class RemedyLaw {
             Map.entry("FEN-01", "FEN-.*|DOM-02|QUO-24"), Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
             Map.entry("FEN-17", HOW), Map.entry("FEN-19", "REM-22|RES-28"), Map.entry("FEN-22", HOW),
             Map.entry("FEN-15", HOW), Map.entry("FEN-18", HOW), Map.entry("FEN-49", HOW), Map.entry("DOM-01", "DOM-02|DOM-11"),
-            Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-03", "REM-23"), Map.entry("REM-07", "RES-28"), Map.entry("RES-05", "REM-22"),
-            Map.entry("RES-22", "RES-24"),
+            Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-03", "REM-23"), Map.entry("REM-07", "RES-28|RES-49|REM-21"),
+            Map.entry("RES-05", "REM-22"), Map.entry("RES-22", "RES-24"),
             Map.entry("RES-29", "RES-24"), Map.entry("RES-40", "RES-30"));
 
     /// faults that make failures look harmless: storage has no users, nobody is fenced, a remote node is none, a machine runs several
