@@ -57,6 +57,7 @@ class GoalLawTest {
     private static final int IDLE_NODES = 20;
     /// The goals that idle nodes do make met, by seed. Their connections and fence devices count when Pacemaker balances the load.
     /// That takes a service off a node where it did not work even without a failure: vip leaves n3, or the guest node of nfs leaves n2.
+    /// In seed 7, it keeps the VM of mount from moving while all starts are blocked.
     private static final String REPAIRED_CABLINGS = "known-failures/idle-nodes";
 
     enum Family {
