@@ -72,6 +72,11 @@ class InPlaceLawTest {
         edit(text(Path.of("samples/three-roles-of-a-vm.yaml")), 5835);
     }
 
+    @Example
+    void aRangeInsideALineKeepsItsCommentsWhenItsMembersChangePlaces() throws UnusableFileException {
+        edit(text(Path.of("samples/three-roles-of-a-vm.yaml")), 13_787);
+    }
+
     @Property(tries = 20_000, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soAreTwentyThousand(@ForAll @LongRange(max = 19_999) long seed) throws UnusableFileException {

@@ -84,16 +84,21 @@ record FlowEdits(String text, TextMap map, String lineBreak, Edits edits) {
     /// Whether no comment goes but those within the members that go.
     private boolean removeWithoutRemarks(List<Member> members, int start, int end) {
         edits.remove(start, end);
-        return map.remarks(start, end).stream()
-                .allMatch(remark -> members.stream().anyMatch(member -> member.start() < remark.at() && remark.at() < member.end()));
+        return map.remarks(start, end).stream().allMatch(remark -> members.stream().anyMatch(member -> isInside(remark, member)));
+    }
+
+    private static boolean isInside(Remark remark, Member member) {
+        return member.start() < remark.at() && remark.at() < member.end();
     }
 
     /// Whether the removal of a member has taken comments that would be missing at its new position.
+    /// A comment inside a neighbour on the same line belongs to that neighbour.
     ///
     /// @param isCopied whether its text is inserted unchanged, with the comments inside it
-    boolean losesRemarks(Member member, boolean isCopied) {
+    boolean losesRemarks(Group group, Member member, boolean isCopied) {
         return map.remarks(map.startOf(map.firstLine(member)), map.endOf(map.line(member.end()))).stream()
-                .filter(remark -> !isCopied || remark.at() < member.start() || remark.at() >= member.end())
+                .filter(remark -> isInside(remark, member) ? !isCopied
+                        : group.members().stream().noneMatch(neighbour -> isInside(remark, neighbour)))
                 .anyMatch(remark -> edits.removes(remark.at()));
     }
 

@@ -364,7 +364,7 @@ public final class InPlace {
         if (group.isFlow()) {
             boolean isCopied = old.equals(next);
             String moved = isCopied ? text.substring(member.start(), member.end()) : YamlPrinter.flow(next);
-            return !flow.losesRemarks(member, isCopied) && flow.insert(group, after, gone, moved, false);
+            return !flow.losesRemarks(group, member, isCopied) && flow.insert(group, after, gone, moved, false);
         }
         int start = map.startOf(map.firstLine(member));
         int end = map.endOf(map.lastLine(member));
