@@ -47,6 +47,20 @@ public final class ConfigurationValues {
     private static final Map<String, String> ROLES = Map.of("Master", "Promoted", "Slave", "Unpromoted");
     private static final Pattern TIME = Pattern.compile("(\\d{1,15})\\s*([a-z]+)?");
 
+    /// The operation and set whose values are being read.
+    private record Scope(Optional<ValueKey.Recurring> recurring, String section) {
+
+        static final Scope OBJECT = new Scope(Optional.empty(), "");
+
+        Scope within(String set) {
+            return new Scope(recurring, section + set);
+        }
+
+        ValueKey key(String option, String qualifier) {
+            return new ValueKey(recurring, section, option, qualifier);
+        }
+    }
+
     private final Map<ObjectKey, Map<ValueKey, String>> objects = new LinkedHashMap<>();
 
     private ConfigurationValues() {
@@ -56,14 +70,15 @@ public final class ConfigurationValues {
     /// @return objects such as `resource web`, each with its values by their names, such as `monitor every 10s timeout`
     public static Map<ObjectKey, Map<ValueKey, String>> of(XmlElement configuration) {
         ConfigurationValues values = new ConfigurationValues();
-        configuration.children().forEach(section -> section.children().forEach(part -> values.read(part, key(section.name(), part), "")));
+        configuration.children().forEach(section -> section.children().forEach(part -> values.read(part, key(section.name(), part),
+                Scope.OBJECT)));
         return values.told();
     }
 
     /// The same of one object, with those within it.
     public static Map<ObjectKey, Map<ValueKey, String>> of(String section, XmlElement part) {
         ConfigurationValues values = new ConfigurationValues();
-        values.read(part, key(section, part), "");
+        values.read(part, key(section, part), Scope.OBJECT);
         return values.told();
     }
 
@@ -105,66 +120,63 @@ public final class ConfigurationValues {
         return objects;
     }
 
-    private void read(XmlElement part, ObjectKey name, String label) {
+    private void read(XmlElement part, ObjectKey name, Scope outer) {
         Map<ValueKey, String> own = objects.computeIfAbsent(name, _ -> new LinkedHashMap<>());
         if (SETS.containsKey(part.name())) {
-            set(part, own, label + SETS.get(part.name()));
+            set(part, own, outer.within(SETS.get(part.name())));
             return;
         }
         Map<String, String> values =
                 attributes(part, part.name().equals("fencing-level") ? List.of("id", "uname", "index", "target", "target-pattern",
                         "target-attribute", "target-value") : List.of("id", "uname"));
-        String within = label;
         if (part.name().equals("primitive")) {
             own.put(AGENT, Stream.of("class", "provider", "type").flatMap(key -> Optional.ofNullable(values.remove(key)).stream())
                     .collect(Collectors.joining(":")));
-        } else if (part.name().equals("op")) {
-            within = operation(values);
         }
-        String prefix = within;
-        values.forEach((key, value) -> put(own, new ValueKey(prefix, key, ""), value));
+        Scope scope = part.name().equals("op") ? operation(values) : outer;
+        values.forEach((key, value) -> put(own, scope.key(key, ""), value));
         List<String> members = new ArrayList<>();
         for (XmlElement child : part.children()) {
             if (KINDS.containsKey(child.name())) {
-                read(child, key("", child), "");
+                read(child, key("", child), Scope.OBJECT);
             }
             if (KINDS.containsKey(child.name()) || child.name().equals("obj_ref") || child.name().equals("role")) {
                 members.add(child.attribute("id").orElse(""));
             } else if (SETS.containsKey(child.name()) || child.name().equals("op") || child.name().equals("operations")) {
-                read(child, name, prefix);
+                read(child, name, scope);
             } else {
-                put(own, new ValueKey(prefix, child.name(), ""), text(child));
+                put(own, scope.key(child.name(), ""), text(child));
             }
         }
         if (!members.isEmpty()) {
-            own.put(new ValueKey(prefix, "members", ""), String.join(" ", members));
+            own.put(scope.key("members", ""), String.join(" ", members));
         }
     }
 
-    private static void set(XmlElement part, Map<ValueKey, String> own, String label) {
+    private static void set(XmlElement part, Map<ValueKey, String> own, Scope scope) {
         String rule = part.children().stream().filter(child -> child.name().equals("rule")).map(child -> " if " + text(child))
                 .collect(Collectors.joining());
         String score = part.attribute("score").filter(text -> !text.equals("0")).map(text -> " (score " + text + ")").orElse("");
-        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, new ValueKey(label, "shared", ""), id));
+        part.attribute("id-ref").filter(id -> !id.isEmpty()).ifPresent(id -> put(own, scope.key("shared", ""), id));
         part.children().stream().filter(child -> child.name().equals("nvpair")).forEach(pair -> {
             String name = pair.attribute("name").filter(text -> !text.isEmpty()).orElse("shared");
             if (!part.name().equals("cluster_property_set") || !RUN_TIME.contains(name)) {
-                put(own, new ValueKey(label, name, rule + score),
+                put(own, scope.key(name, rule + score),
                         pair.attribute("value").filter(text -> !text.isEmpty()).or(() -> pair.attribute("id-ref")).orElse(""));
             }
         });
     }
 
-    /// @param values those that the label says are taken out
-    /// @return `monitor Promoted every 10s `
-    private static String operation(Map<String, String> values) {
+    /// @param values the operation's attributes, from which those that identify it are removed
+    private static Scope operation(Map<String, String> values) {
         String every = seconds(Optional.ofNullable(values.remove("interval")).orElse("0"));
         String role = Optional.ofNullable(values.remove("role")).orElse("");
         String name = Optional.ofNullable(values.remove("name")).orElse("");
         values.putIfAbsent("timeout", "not set");
         values.replaceAll((_, value) -> seconds(value));
         String action = Stream.of(name, role).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
-        return every.equals("0s") ? action + " " : new ValueKey.Recurring(action, every).scope();
+        return every.equals("0s") ? new Scope(Optional.empty(), action + " ") : new Scope(Optional.of(new ValueKey.Recurring(action,
+                every)), "");
     }
 
     /// Times that are the same are written the same.
@@ -183,7 +195,7 @@ public final class ConfigurationValues {
     private static void put(Map<ValueKey, String> own, ValueKey key, String value) {
         ValueKey free = key;
         for (int count = 2; own.containsKey(free); count++) {
-            free = new ValueKey(key.scope(), key.option(), key.qualifier() + " (" + count + ")");
+            free = new ValueKey(key.recurring(), key.section(), key.option(), key.qualifier() + " (" + count + ")");
         }
         own.put(free, value);
     }

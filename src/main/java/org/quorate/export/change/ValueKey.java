@@ -3,16 +3,13 @@ package org.quorate.export.change;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Identifies a value within its object.
 ///
-/// @param scope     the operation, kind of set or section, with a trailing space; or empty
+/// @param recurring the recurring operation to which the value belongs
+/// @param section   any other operation, and the kind of set or section, with a trailing space; or empty
 /// @param qualifier the rule, score or number of a repeated option, with a leading space; or empty
-public record ValueKey(String scope, String option, String qualifier) {
-
-    private static final Pattern RECURRING = Pattern.compile("(.+?) every (\\S+) ");
+public record ValueKey(Optional<Recurring> recurring, String section, String option, String qualifier) {
 
     /// An operation that has an interval.
     ///
@@ -20,18 +17,14 @@ public record ValueKey(String scope, String option, String qualifier) {
     public record Recurring(String action, String interval) {
 
         public ValueKey key(String option) {
-            return new ValueKey(scope(), option, "");
-        }
-
-        String scope() {
-            return "%s every %s ".formatted(action, interval);
+            return new ValueKey(Optional.of(this), "", option, "");
         }
     }
 
     /// @param path sections and option, separated by spaces, such as `totem token`
     public static ValueKey of(String path) {
         int option = path.lastIndexOf(' ') + 1;
-        return new ValueKey(path.substring(0, option), path.substring(option), "");
+        return new ValueKey(Optional.empty(), path.substring(0, option), path.substring(option), "");
     }
 
     public static Map<ValueKey, String> byKey(Map<String, String> byPath) {
@@ -40,17 +33,17 @@ public record ValueKey(String scope, String option, String qualifier) {
         return values;
     }
 
-    /// The recurring operation to which the value belongs.
-    public Optional<Recurring> recurring() {
-        Matcher matcher = RECURRING.matcher(scope);
-        return matcher.lookingAt() ? Optional.of(new Recurring(matcher.group(1), matcher.group(2))) : Optional.empty();
+    public ValueKey withoutInterval() {
+        String action = recurring.map(operation -> operation.action() + " ").orElse("");
+        return new ValueKey(Optional.empty(), action + section, option, qualifier);
     }
 
-    public ValueKey withoutInterval() {
-        return new ValueKey(RECURRING.matcher(scope).replaceFirst("$1 "), option, qualifier);
+    /// The part of the label before the option, such as `monitor every 10s meta `.
+    public String scope() {
+        return recurring.map(operation -> operation.action() + " every " + operation.interval() + " ").orElse("") + section;
     }
 
     public String label() {
-        return scope + option + qualifier;
+        return scope() + option + qualifier;
     }
 }
