@@ -66,8 +66,9 @@ public final class FenceWiring {
         return device.address().filter(address -> !units.containsKey(address) || units.get(address).size() == 1);
     }
 
-    /// The wiring that a device states, or else that of another device for the same hardware.
-    Optional<Primitive.Wiring> of(FenceDevice device) {
+    /// The wiring that a device states, or else that of another device for the same hardware. If several others disagree, the first
+    /// counts: the device then fails together with that one, whereas an unknown wiring would pass for redundancy.
+    public Optional<Primitive.Wiring> of(FenceDevice device) {
         return device.primitive().wiring().or(() -> identifyingAddress(device).map(wiringByAddress::get));
     }
 

@@ -81,6 +81,19 @@ class ContainmentTest {
     }
 
     @Test
+    void twoDevicesForOneManagementServerStandAtItsSite() {
+        Primitive.Wiring server = new Primitive.Wiring(Optional.of(Designs.id("server")), Optional.empty(), Optional.empty());
+        Design design = Designs.cluster().site("east").site("west").rack("rack-e", "east").rack("rack-w", "west")
+                .hosts(1).place("host1", "rack-e").host("server").place("server", "rack-w")
+                .fence("wired", "fence_vmware_rest", "node1").param("wired", "ip", "192.0.2.9")
+                .fence("second", "fence_vmware_rest", "node1").param("second", "ip", "192.0.2.9")
+                .change(Primitive.class, "wired", device -> device.withWiring(Optional.of(server))).design();
+        Arrangement arrangement = arrange(design, Map.of());
+
+        assertThat(show(arrangement, design, "second").parent()).isEqualTo(show(arrangement, design, "wired").parent());
+    }
+
+    @Test
     void devicesThatMustAllSucceedStandInOneFrame() {
         Design design = FixedDesigns.named("three-node-remotes-guests");
         Arrangement arrangement = arrange(design, Map.of());
