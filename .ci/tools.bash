@@ -90,12 +90,12 @@ make_root() {
     fi
     rm -f -- "$root/ready"
     rm -rf --one-file-system -- "$root"
-    debootstrap --variant=minbase "$release" "$root" "${DEBIAN_MIRROR:-$(mirror)}" > "$root.log" || { tail "$root.log" >&2; return 1; }
+    env -u TMPDIR debootstrap --variant=minbase "$release" "$root" "${DEBIAN_MIRROR:-$(mirror)}" > "$root.log" || { tail "$root.log" >&2; return 1; }
     printf '#!/bin/sh\nexit 101\n' > "$root/usr/sbin/policy-rc.d"
     chmod +x "$root/usr/sbin/policy-rc.d"
     apt-config dump Acquire > "$root/etc/apt/apt.conf.d/99machine"
     # shellcheck disable=SC2016  # the inner shell expands these
-    DEBIAN_FRONTEND=noninteractive unshare --mount sh -c 'mount -t proc proc "$0/proc" && exec chroot "$0" "$@"' "$root" \
+    env -u TMPDIR DEBIAN_FRONTEND=noninteractive unshare --mount sh -c 'mount -t proc proc "$0/proc" && exec chroot "$0" "$@"' "$root" \
         apt-get install -y -qq --no-install-recommends "$@" >> "$root.log"
     echo "$*" > "$root/ready"
 }
@@ -116,7 +116,7 @@ cluster_root() {
 # unpack_in ROOT PACKAGE...: without dependencies, which an agent does not need for its metadata
 unpack_in() {
     # shellcheck disable=SC2016  # the inner shell expands these
-    chroot "$1" sh -ec 'cd "$(mktemp -d)"; apt-get -qq -o APT::Sandbox::User=root download "$@"
+    env -u TMPDIR chroot "$1" sh -ec 'cd "$(mktemp -d)"; apt-get -qq -o APT::Sandbox::User=root download "$@"
         for package in *.deb; do dpkg-deb --extract "$package" /; done' unpack "${@:2}"
 }
 
