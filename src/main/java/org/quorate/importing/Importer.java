@@ -65,7 +65,7 @@ public final class Importer {
         List<Supplier<List<SourceEntry>>> positions = new ArrayList<>();
         for (NamedText file : files) {
             switch (Form.of(file.text())) {
-                case EMPTY -> throw unusable(file, "The file is empty. Specify a CIB or a corosync.conf.");
+                case EMPTY -> throw unusable(file, "The file is empty. Check that it was saved or copied completely.");
                 case CIB -> {
                     refuseSecond(file, cib.isPresent(), "CIB");
                     cib = Optional.of(cib(file, keepSecrets));

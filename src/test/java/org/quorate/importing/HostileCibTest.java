@@ -224,8 +224,8 @@ class HostileCibTest {
                 Arguments.of("a zip archive", new byte[] {'P', 'K', 3, 4, 20, 0}, NEITHER),
                 Arguments.of("NUL alone", new byte[] {0}, NEITHER),
                 Arguments.of("NUL after <", new byte[] {'<', 'c', 0, 'b', '/', '>'}, "Line 1, column 3: Element type \"c\" must be followed by either attribute specifications, \">\" or \"/>\"."),
-                Arguments.of("nothing", new byte[0], "The file is empty. Specify a CIB or a corosync.conf."),
-                Arguments.of("a byte order mark alone", new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf}, "The file is empty. Specify a CIB or a corosync.conf."));
+                Arguments.of("nothing", new byte[0], "The file is empty. Check that it was saved or copied completely."),
+                Arguments.of("a byte order mark alone", new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf}, "The file is empty. Check that it was saved or copied completely."));
     }
 
     private static byte[] encoded(String text, Charset charset) {

@@ -84,8 +84,8 @@ class HostileCorosyncConfTest {
     /// what corosync would take, or never see, and we do not
     static Stream<Arguments> refusedByUs() {
         return Stream.of(
-                Arguments.of("", "The file is empty. Specify a CIB or a corosync.conf."),
-                Arguments.of("\n \n", "The file is empty. Specify a CIB or a corosync.conf."),
+                Arguments.of("", "The file is empty. Check that it was saved or copied completely."),
+                Arguments.of("\n \n", "The file is empty. Check that it was saved or copied completely."),
                 Arguments.of("hello", NEITHER),
                 Arguments.of("# only a comment\n", NEITHER),
                 Arguments.of("logging {\n}\n", NEITHER),

@@ -26,8 +26,8 @@ class HostileInputTest {
 
     static Stream<Arguments> refused() {
         return Stream.of(
-                Arguments.of("nothing", "", "The file is empty. Specify a CIB or a corosync.conf."),
-                Arguments.of("white space", " \n\t\n", "The file is empty. Specify a CIB or a corosync.conf."),
+                Arguments.of("nothing", "", "The file is empty. Check that it was saved or copied completely."),
+                Arguments.of("white space", " \n\t\n", "The file is empty. Check that it was saved or copied completely."),
                 Arguments.of("a picture", "\u0089PNG\r\n\u001a\n\u0000", "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands."),
                 Arguments.of("pcs status", "Cluster name: shop\nCluster Summary:\n  * Current DC: n1\n",
                         "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead."),

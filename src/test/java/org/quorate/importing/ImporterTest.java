@@ -137,7 +137,7 @@ class ImporterTest {
 
     @Test
     void recognisesFilesByContent() {
-        assertThatThrownBy(() -> read("")).hasMessage("file: The file is empty. Specify a CIB or a corosync.conf.");
+        assertThatThrownBy(() -> read("")).hasMessage("file: The file is empty. Check that it was saved or copied completely.");
         assertThatThrownBy(() -> read("title: lab\nnodes: []\n")).hasMessage(
                 "file: The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands.");
         assertThatThrownBy(() -> read("uidgid {\n    uid: 5\n}\n")).hasMessageContaining("format is not recognised");
