@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.finding.Severity;
@@ -207,8 +208,9 @@ final class CellReader {
         int socketsAt = mapping.targets().indexOf(Target.SOCKETS);
         boolean isPerSocket = socketsAt >= 0 && !Word.VIRTUAL_CPUS.matches(mapping.sheet().title(cell.at()));
         String sockets = Objects.requireNonNullElse(count.group(1), isPerSocket ? cell.line().amount(socketsAt) : "1");
-        return sockets.matches("\\d{1,3}") ? Optional.of(Integer.toString(Integer.parseInt(sockets) * Integer.parseInt(count.group(2))))
-                : skipped(cell, "The number of sockets is unknown.");
+        long cores = Long.parseLong(count.group(2));
+        return CellValues.wholeNumber(sockets).map(number -> Long.toString(number * cores))
+                .or(() -> skipped(cell, "The number of sockets is unknown."));
     }
 
     private String withoutPort(SourcedValue cell) {

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.MachineKind;
@@ -136,7 +137,8 @@ final class ColumnRecognition {
 
     /// Uses sockets and cores per socket, unless a column has the product. A product that was saved without its result is not needed.
     private void multiplyCores() {
-        int sockets = positions().filter(at -> Word.SOCKETS.matches(titles.get(at)) && hasOnly(at, text -> text.matches("\\d+")))
+        int sockets = positions()
+                .filter(at -> Word.SOCKETS.matches(titles.get(at)) && hasOnly(at, text -> CellValues.wholeNumber(text).isPresent()))
                 .findFirst().orElse(-1);
         int cores = positions().filter(at -> Word.CORES_PER_SOCKET.matches(titles.get(at))).findFirst().orElse(-1);
         List<Integer> products = positions()

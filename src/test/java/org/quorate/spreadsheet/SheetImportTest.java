@@ -57,6 +57,7 @@ class SheetImportTest {
             Name;RAM (MB)~a;16.384                                  | host a 16
             Name,CPU,CPU %~a,2 x 16,80~b,8 cores,5                  | host a 32; host b 8
             Name,CPUs,Cores per CPU~a,2,16                          | host a 32
+            Name,Sockets,Cores per socket~a,2.0,8.0~b,,             | host a 16; host b
             Name,RAM (MB)~,MB~a,2048                                | host a 2
             ,LAN,iLO~Name,IP,IP~a,192.0.2.1/24,yes                  | host a 192.0.2.1
             Name,iLO~,IP~a,192.0.2.9                                | host a 192.0.2.9

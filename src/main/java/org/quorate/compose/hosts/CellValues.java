@@ -59,9 +59,14 @@ public final class CellValues {
         return text(whole.matches() ? whole.group(1) : text);
     }
 
-    public static Optional<Integer> cpus(String text) {
+    /// Also accepts `2.0`, as programs write the numbers of a column that has empty cells.
+    public static Optional<Integer> wholeNumber(String text) {
         Matcher whole = WHOLE.matcher(text);
-        int count = whole.matches() ? Integer.parseInt(whole.group(1)) : 0;
+        return whole.matches() ? Optional.of(Integer.parseInt(whole.group(1))) : Optional.empty();
+    }
+
+    public static Optional<Integer> cpus(String text) {
+        int count = wholeNumber(text).orElse(0);
         require(text.isEmpty() || count >= 1 && count <= MOST_CPUS, "Enter a whole number from 1 to " + MOST_CPUS + ".");
         return Optional.of(count).filter(_ -> !text.isEmpty());
     }
