@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.RealTool;
@@ -21,7 +22,9 @@ import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.testfx.framework.junit5.ApplicationExtension;
 
+@ExtendWith(ApplicationExtension.class)
 class SecondOpinionTest {
 
     private final Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
