@@ -71,7 +71,8 @@ final class NothingTakenLaw {
         outages.addFirst(SimulatedOutages.NONE);
         Set<String> resources = before.resources();
         resources.retainAll(after.resources());
-        List<Result> earlierResults = outages.stream().flatMap(outage -> before.after(outage).stream()).toList();
+        // Each of these can show that a resource could already run on a node.
+        outages.forEach(before::after);
         List<String> differences = new ArrayList<>();
         for (Outage outage : outages) {
             Result old = before.after(outage).orElse(null);
@@ -90,9 +91,7 @@ final class NothingTakenLaw {
                     differences.add("demotes %s, %s".formatted(resource, outage));
                 }
                 for (String node : nodes(now, resource)) {
-                    boolean isUntried = before.nodes().contains(node)
-                            && earlierResults.stream().noneMatch(earlier -> nodes(earlier, resource).contains(node));
-                    if (oldNodes.isEmpty() || (isUntried && !before.canMove(old, resource, node))) {
+                    if (oldNodes.isEmpty() || (before.nodes().contains(node) && !before.canRun(old, resource, node))) {
                         differences.add("lets %s run on %s, %s".formatted(resource, node, outage));
                     }
                 }

@@ -57,6 +57,8 @@ final class SimulatedOutages {
     private final Path folder;
     private final Document configuration;
     private final Map<Outage, Optional<Result>> results = new HashMap<>();
+    /// The nodes of each resource after any transition so far, including those that a later transition has changed.
+    private final Map<String, Set<String>> visited = new HashMap<>();
 
     SimulatedOutages(Path folder, String cib) {
         this.folder = folder;
@@ -149,8 +151,12 @@ final class SimulatedOutages {
         return cib;
     }
 
-    /// Whether a resource goes to a node when it is banned from all others.
-    boolean canMove(Result state, String resource, String node) {
+    /// Whether a resource has run on a node in any simulation so far, or goes there when it is banned from all others.
+    /// The ban alone would mistake a node that is full for one that is not allowed.
+    boolean canRun(Result state, String resource, String node) {
+        if (visited.getOrDefault(resource, Set.of()).contains(node)) {
+            return true;
+        }
         Document cib = parse(state.cib());
         ban(cib, resource, "operation", "ne", "value", node);
         return settle(cib).filter(moved -> moved.places().getOrDefault(resource, Set.of()).contains(node)).isPresent();
@@ -178,8 +184,10 @@ final class SimulatedOutages {
                 }
                 // The tool has validated and upgraded the CIB, which takes half of its time.
                 String reached = Files.readString(file).replaceFirst("validate-with=\"[^\"]*\"", "validate-with=\"none\"");
+                Result result = result(reached, parse(plan.output()));
+                result.places().forEach((resource, nodes) -> visited.computeIfAbsent(resource, _ -> new TreeSet<>()).addAll(nodes));
                 if (plans == MOST_PLANS || !plan.output().contains("<rsc_action")) {
-                    return Optional.of(result(reached, parse(plan.output())));
+                    return Optional.of(result);
                 }
                 Files.writeString(file, reached);
             }
