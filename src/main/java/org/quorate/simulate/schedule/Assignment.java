@@ -41,7 +41,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         return nodes;
     }
 
-    /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
+    /// With the reasons of another engine for what neither of them runs: crm_simulate gives none. What cannot stop stays as that one has it, since
     /// crm_simulate plans such stops all the same.
     public Assignment explainedBy(Assignment other) {
         boolean deadlocked = other.isDeadlocked();
@@ -50,7 +50,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
             Placed known = other.places.getOrDefault(instance, placed);
             boolean stays = known.reason().filter(reason -> reason == Reason.DEADLOCK || deadlocked && reason == Reason.HELD).isPresent();
             boolean waits = known.reason().filter(Reason.CIRCLE::equals).isPresent();
-            return stays || waits || isIdle(placed) && isIdle(known) ? known : placed;
+            return stays || waits || isIdle(placed) && isIdle(known) || areSameStop(placed, known) ? known : placed;
         });
         boolean loops = deadlocked || other.has(Reason.CIRCLE);
         return new Assignment(engine, explained, fenced, loops);
@@ -63,6 +63,10 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
 
     private boolean has(Reason reason) {
         return places.values().stream().anyMatch(placed -> placed.reason().orElse(null) == reason);
+    }
+
+    private static boolean areSameStop(Placed one, Placed other) {
+        return one.node().isEmpty() && other.node().isEmpty() && !other.stuck() && one.before().equals(other.before());
     }
 
     private static boolean isIdle(Placed placed) {

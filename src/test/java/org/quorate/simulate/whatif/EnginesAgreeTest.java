@@ -117,6 +117,18 @@ class EnginesAgreeTest {
                 .resource("ip").location("ip", "guest1", "10").with(needs("db", "fence")).design(), List.of(List.of("grant:t"), List.of("maintenance:" + node), List.of("revoke:t")));
     }
 
+    @Test
+    void onWhyAResourceIsStopped() throws UnclearEventException {
+        RealTool.require("crm_simulate");
+        Design design = Designs.cluster().hosts(2).fenceEach().property("placement-strategy", "utilization")
+                .capacity("node1", "memory", "8").capacity("node2", "memory", "2").resource("db").demand("db", "memory", "4").design();
+        WhatIf theirs = WhatIf.of(Facts.of(design.topology()), Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
+
+        Outcome outcome = ScenarioRun.play(theirs, List.of(List.of("standby:node1"))).getLast();
+
+        assertThat(outcome.fate("db").orElseThrow().why()).isEqualTo("no node has enough free capacity");
+    }
+
     private static TicketConstraint needs(String resource, String policy) {
         return new TicketConstraint(Designs.id(resource + "-t"), resource + "-t", "t", new TicketConstraint.Named(resource, Optional.empty()), Optional.of(policy), Foreign.NONE);
     }
