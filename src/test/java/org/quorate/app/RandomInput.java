@@ -296,7 +296,9 @@ final class RandomInput {
     /// Somewhere on the canvas, on an element as a rule.
     private Point2D place() {
         return on(() -> {
-            Bounds screen = views.localToScreen(views.getLayoutBounds());
+            // Background work can show a page in the place of the views at any time.
+            Node area = views.getScene() == null ? stage.getScene().getRoot() : views;
+            Bounds screen = area.localToScreen(area.getLayoutBounds());
             List<Point2D> places = new ArrayList<>();
             for (Rect rect : boxes()) {
                 Point2D at = new Point2D(screen.getMinX() + rect.x() + rect.width() * random.nextDouble(),
