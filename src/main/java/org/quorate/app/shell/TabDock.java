@@ -168,7 +168,8 @@ final class TabDock extends VBox {
         panel.count().ifPresent(count -> {
             Label badge = Labels.of("", "count-badge");
             panel.pending().ifPresent(pending -> pending.apply(badge));
-            count.subscribe(number -> {
+            // The panel outlives the dock of a mode, and must not keep it.
+            count.when(sceneProperty().isNotNull()).subscribe(number -> {
                 badge.setText(String.valueOf(number));
                 tab.setGraphic(number.intValue() > 0 ? badge : null);
             });

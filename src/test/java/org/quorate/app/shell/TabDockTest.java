@@ -1,7 +1,10 @@
 package org.quorate.app.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import java.lang.ref.WeakReference;
+import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -9,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
 
 /// Panels under a strip of tabs.
 @ExtendWith(WindowExtension.class)
@@ -26,5 +30,20 @@ class TabDockTest {
         assertThat(window.lookup("#fencing").query().getParent().isVisible()).isFalse();
         window.openPanel("fencing");
         assertThat(window.lookup("#fencing").query().getParent().isVisible()).as("what is opened unfolds it").isTrue();
+    }
+
+    @Test
+    void theDockOfAnEarlierComparisonIsFreed(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.COMPARE);
+        WeakReference<Node> first = new WeakReference<>(window.lookup(".dock").query());
+        for (int i = 0; i < 3; i++) {
+            window.run(Command.COMPARE);
+        }
+
+        assertThatNoException().isThrownBy(() -> Frames.until(() -> {
+            System.gc();
+            return first.refersTo(null);
+        }));
     }
 }
