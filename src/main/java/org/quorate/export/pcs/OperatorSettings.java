@@ -146,10 +146,10 @@ public final class OperatorSettings {
         return sets.stream().flatMap(set -> set.pair(name).stream()).anyMatch(pair -> pair.id().orElse("").endsWith(REMOVAL_SUFFIX));
     }
 
-    private static OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
+    private OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
         boolean preventsStop = isUnmanaging(name, value) || (name.equals("maintenance") && CibBoolean.isTrue(value));
         String first = !preventsStop ? "" : ". Pacemaker cannot stop what is unmanaged, so first run: "
-                + ShellQuoting.words(ending(owner, name, value, false));
+                + ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner)));
         return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)" + first);
     }
 
@@ -170,8 +170,9 @@ public final class OperatorSettings {
             designed.ifPresent(each -> byOperator.addAll(intervals(each, _ -> true)));
         }
         designed.ifPresent(each -> byOperator.removeAll(pausedIntervals(each)));
-        boolean isFenceDevice = primitive.filter(Primitive::isFenceDevice).isPresent();
-        return new OperatorSetting(owner.key(name), describe(successor, name, value), ending(successor, name, value, isFenceDevice),
+        // Only `pcs resource manage` resumes monitors. A pcs that has paused those of a fence device also accepts that command.
+        List<String> ending = ending(successor, name, value, isFenceDevice(owner) && paused.isEmpty());
+        return new OperatorSetting(owner.key(name), describe(successor, name, value), ending,
                 topology -> withMonitors(with(topology, successor, name, Optional.of(value)), successor, byOperator, true),
                 topology -> withMonitors(with(topology, owner, name, Optional.empty()), owner, byOperator, false));
     }
@@ -190,6 +191,10 @@ public final class OperatorSettings {
                 List.of("cibadmin", "--delete-all", "--force", "--xpath", xpath), keeping, topology -> topology);
     }
 
+    private boolean isFenceDevice(SettingOwner owner) {
+        return owner.kind() == Kind.RESOURCE && earlier.named(Primitive.class, owner.name()).filter(Primitive::isFenceDevice).isPresent();
+    }
+
     private static List<String> ending(SettingOwner owner, String name, String value, boolean isFenceDevice) {
         if (owner.kind() == Kind.CLUSTER) {
             return List.of("pcs", "property", "unset", name);
@@ -199,6 +204,10 @@ public final class OperatorSettings {
         }
         if (isDisabling(name, value)) {
             return List.of("pcs", isFenceDevice ? "stonith" : "resource", "enable", owner.name());
+        }
+        if (isFenceDevice) {
+            // pcs 0.12 refuses a fence device in `pcs resource`, and pcs 0.10 has no `pcs stonith meta`.
+            return List.of("crm_resource", "--resource", owner.name(), "--meta", "--delete-parameter", name);
         }
         return isUnmanaging(name, value) ? List.of("pcs", "resource", "manage", owner.name(), "--monitor")
                 : List.of("pcs", "resource", "meta", owner.name(), name + "=");

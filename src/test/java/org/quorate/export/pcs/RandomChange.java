@@ -27,6 +27,8 @@ final class RandomChange {
     }
 
     private static final String BAN = "crm_resource --ban --resource @1 --node @2";
+    /// pcs 0.12 has different commands for a service and a fence device.
+    private static final String DISABLE = "crm_resource --resource @1 --meta --set-parameter target-role --parameter-value Stopped";
 
     private final Random random;
     private final EditableCluster cluster;
@@ -80,8 +82,7 @@ final class RandomChange {
             case 7 -> new Setting("is-managed", "live resource unmanage @1" + (random.nextBoolean() ? " --monitor" : ""), List.of(service));
             case 8 -> new Setting("maintenance", "live resource meta @1 maintenance=true", List.of(service));
             case 9 -> new Setting("maintenance-mode", "live property set maintenance-mode=true", List.of());
-            case 10 -> new Setting("target-role", "live resource meta @1 target-role=Stopped", List.of(cluster.any(Kind.DEVICE,
-                    Kind.SERVICE)));
+            case 10 -> new Setting("target-role", DISABLE, List.of(cluster.any(Kind.DEVICE, Kind.SERVICE)));
             case 11 -> move(service, node);
             case 12, 13 -> new Setting("cli-ban", BAN + " --lifetime P1D", List.of(service, other));
             default -> new Setting("cli-ban", BAN, List.of(service, random.nextBoolean() ? node : other));

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.RealTool.Outcome;
 import org.quorate.diff.Comparison;
@@ -121,6 +123,15 @@ class RemoteNodeLifeTest {
 
         assertThat(ChangeScriptTest.ownPart(inMaintenance, cluster().design()))
                 .containsSubsequence("first run: pcs resource meta far maintenance=", "bash THIS-FILE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maintenance, true", "is-managed, false"})
+    void theCommandForAFenceDeviceIsOneThatPcs012DoesNotRefuse(String setting, String value) {
+        Design unmanaged = cluster().fence("spare", "fence_ipmilan", "node1").meta("spare", setting, value).design();
+
+        assertThat(ChangeScriptTest.ownPart(unmanaged, cluster().design()))
+                .contains("first run: crm_resource --resource spare --meta --delete-parameter " + setting);
     }
 
     private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
