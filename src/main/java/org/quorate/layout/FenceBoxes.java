@@ -94,10 +94,8 @@ record FenceBoxes(Facts facts, Diagram diagram, ContainmentBuilder builder, BoxI
 
     /// The site of the unit behind a fence device, else of its targets, where that is one site.
     private BoxId siteOf(FenceDevice device) {
-        Set<BoxId> sites =
-                facts.fencePaths().wiring().of(device).flatMap(Primitive.Wiring::unit).map(BoxId::of).filter(builder.family()::contains)
-                        .stream()
-                        .map(this::site).collect(Collectors.toSet());
+        Optional<ElementId> unit = facts.fencePaths().wiring().of(device).flatMap(Primitive.Wiring::unit);
+        Set<BoxId> sites = unit.map(BoxId::of).filter(builder.family()::contains).stream().map(this::site).collect(Collectors.toSet());
         if (sites.isEmpty()) {
             device.targets().forEach(target -> builder.nodeBox(target).ifPresent(box -> sites.add(site(box))));
         }

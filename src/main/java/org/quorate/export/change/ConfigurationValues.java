@@ -52,8 +52,8 @@ public final class ConfigurationValues {
 
         static final Scope OBJECT = new Scope(Optional.empty(), "");
 
-        Scope within(String set) {
-            return new Scope(recurring, section + set);
+        Scope within(String inner) {
+            return new Scope(recurring, section + inner);
         }
 
         ValueKey key(String option, String qualifier) {
@@ -70,8 +70,9 @@ public final class ConfigurationValues {
     /// @return objects such as `resource web`, each with its values by their names, such as `monitor every 10s timeout`
     public static Map<ObjectKey, Map<ValueKey, String>> of(XmlElement configuration) {
         ConfigurationValues values = new ConfigurationValues();
-        configuration.children().forEach(section -> section.children().forEach(part -> values.read(part, key(section.name(), part),
-                Scope.OBJECT)));
+        for (XmlElement section : configuration.children()) {
+            section.children().forEach(part -> values.read(part, key(section.name(), part), Scope.OBJECT));
+        }
         return values.told();
     }
 
@@ -175,8 +176,10 @@ public final class ConfigurationValues {
         values.putIfAbsent("timeout", "not set");
         values.replaceAll((_, value) -> seconds(value));
         String action = Stream.of(name, role).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
-        return every.equals("0s") ? new Scope(Optional.empty(), action + " ") : new Scope(Optional.of(new ValueKey.Recurring(action,
-                every)), "");
+        if (every.equals("0s")) {
+            return Scope.OBJECT.within(action + " ");
+        }
+        return new Scope(Optional.of(new ValueKey.Recurring(action, every)), "");
     }
 
     /// Times that are the same are written the same.
