@@ -169,7 +169,8 @@ final class TabDock extends VBox {
             Label badge = Labels.of("", "count-badge");
             panel.pending().ifPresent(pending -> pending.apply(badge));
             // The panel outlives the dock of a mode, and must not keep it.
-            count.when(sceneProperty().isNotNull()).subscribe(number -> {
+            // isNotNull() would observe the scene weakly, and be collected while the dock is hidden.
+            count.when(sceneProperty().map(_ -> true).orElse(false)).subscribe(number -> {
                 badge.setText(String.valueOf(number));
                 tab.setGraphic(number.intValue() > 0 ? badge : null);
             });

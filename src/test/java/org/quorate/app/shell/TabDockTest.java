@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.lang.ref.WeakReference;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -30,6 +32,22 @@ class TabDockTest {
         assertThat(window.lookup("#fencing").query().getParent().isVisible()).isFalse();
         window.openPanel("fencing");
         assertThat(window.lookup("#fencing").query().getParent().isVisible()).as("what is opened unfolds it").isTrue();
+    }
+
+    @Test
+    void theCountOfFindingsSurvivesAGarbageCollectionWhileItsDockIsHidden(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.COMPARE);
+        System.gc();
+        window.run(Command.COMPARE);
+        Label stale = new Label();
+        ToggleButton tab = window.lookup("#tab-problems").queryAs(ToggleButton.class);
+        Frames.after(() -> tab.setGraphic(stale));
+
+        window.open(Designs.cluster().hosts(2).resource("web").design());
+        window.settle();
+
+        assertThat(tab.getGraphic()).isNotNull().isNotSameAs(stale);
     }
 
     @Test
