@@ -16,6 +16,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import org.fxmisc.richtext.CodeArea;
+import org.fxmisc.richtext.util.UndoUtils;
 import org.quorate.export.ExportResult;
 import org.quorate.model.ElementId;
 
@@ -50,6 +51,8 @@ public final class ScriptView extends CodeArea {
         setId(id);
         getStyleClass().add("script");
         setEditable(false);
+        // The default undo history would keep every text that was ever shown.
+        setUndoManager(UndoUtils.noOpUndoManager());
         setWrapText(true);
         // CodeArea consumes Tab even if it is read-only.
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {

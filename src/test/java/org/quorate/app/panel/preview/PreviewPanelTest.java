@@ -41,6 +41,15 @@ import org.quorate.rules.Rules;
 class PreviewPanelTest {
 
     @Test
+    void keepsNoHistoryOfEarlierScripts(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.openPanel("export");
+        Frames.until(() -> script(window).contains("guest1"));
+
+        assertThat(window.lookup("#script").queryAs(CodeArea.class).isUndoAvailable()).isFalse();
+    }
+
+    @Test
     void itFollowsTheDesign(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.settle();
