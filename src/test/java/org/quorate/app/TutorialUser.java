@@ -152,7 +152,10 @@ final class TutorialUser implements AutoCloseable {
         activate(entry::fire, null);
     }
 
-    void takePicture(Path file) {
+    /// Waits for passing notes to disappear, because they can cover the picture.
+    void takePicture(Path file) throws TimeoutException {
+        Frames.until(() -> front().getRoot().lookupAll(".notes > .note").stream()
+                .allMatch(note -> note.getStyleClass().contains("asking")));
         onFx(() -> {
             Snapshot.write(front(), file);
             return file;
