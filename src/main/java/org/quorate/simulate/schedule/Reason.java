@@ -34,7 +34,9 @@ public enum Reason {
     FENCING("all starts wait for a node that cannot be fenced"),
     UNFENCED("the resource may still run on a node that cannot be fenced"),
     HELD("a resource that must stop first cannot be stopped"),
-    PENDING("a node is still joining the cluster");
+    PENDING("a node is still joining the cluster"),
+    /// crm_simulate gives no reasons, and the built-in scheduler has none for this stop
+    UNEXPLAINED("crm_simulate stops the resource without giving a reason");
 
     private final String text;
 

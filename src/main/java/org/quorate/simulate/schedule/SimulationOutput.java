@@ -112,7 +112,7 @@ final class SimulationOutput {
     private static Placed staying(Present present, List<String> fenced) {
         Optional<String> node = present.nodes().stream().filter(name -> !fenced.contains(name)).findFirst().or(() -> present.nodes().stream().findFirst());
         return new Placed(node, present.nodes().isEmpty() ? Role.STOPPED : present.role(), present.nodes(),
-                present.nodes().isEmpty() ? Optional.of(Reason.NO_NODE) : Optional.empty(), false, false, false);
+                present.nodes().isEmpty() ? Optional.of(Reason.UNEXPLAINED) : Optional.empty(), false, false, false);
     }
 
     private boolean starts(String id) {
@@ -134,7 +134,7 @@ final class SimulationOutput {
                 return earlier;
             }
             return blocked ? new Placed(node, Role.STOPPED, before.nodes(), Optional.of(Reason.UNFENCED), true, false, false)
-                    : new Placed(Optional.empty(), Role.STOPPED, before.nodes(), Optional.of(Reason.NO_NODE), false, false, false);
+                    : new Placed(Optional.empty(), Role.STOPPED, before.nodes(), Optional.of(Reason.UNEXPLAINED), false, false, false);
         }
         if (blocked && !before.nodes().isEmpty() && (what.equals("promote") || what.equals("demote"))) {
             return new Placed(node, what.equals("promote") ? Role.UNPROMOTED : before.role(), before.nodes(), Optional.empty(), false, false, false);

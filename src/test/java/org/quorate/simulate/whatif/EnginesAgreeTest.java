@@ -27,7 +27,13 @@ import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.Scenario;
 import org.quorate.model.TicketConstraint;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.Scheduler;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.schedule.StatusWriting;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
 
@@ -127,6 +133,19 @@ class EnginesAgreeTest {
         Outcome outcome = ScenarioRun.play(theirs, List.of(List.of("standby:node1"))).getLast();
 
         assertThat(outcome.fate("db").orElseThrow().why()).isEqualTo("no node has enough free capacity");
+    }
+
+    @Test
+    void aStopThatOnlyCrmSimulatePlansIsNotBlamedOnOfflineNodes() throws CrmSimulate.Failure {
+        RealTool.require("crm_simulate");
+        Designs running = Designs.cluster().hosts(2).fenceEach().resource("db");
+        SchedulingProblem enabled = SchedulingProblem.of(Facts.of(running.design().topology()));
+        SchedulingProblem disabled = SchedulingProblem.of(Facts.of(running.meta("db", "target-role", "Stopped").design().topology()));
+        Assignment ours = Scheduler.assign(enabled, ClusterState.fresh(enabled));
+
+        Assignment theirs = CrmSimulate.find(60).orElseThrow().assign(StatusWriting.cib(ClusterState.fresh(disabled)));
+
+        assertThat(theirs.explainedBy(ours).places().get("db").reason()).contains(Reason.UNEXPLAINED);
     }
 
     private static TicketConstraint needs(String resource, String policy) {

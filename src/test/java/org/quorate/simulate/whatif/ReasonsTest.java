@@ -60,7 +60,8 @@ class ReasonsTest {
                 "unmanaged", "stop-all-resources",
                 "ticket", "shutdown-lock", "capacity", "colocation", "enough-instances", "group", "banned", "failed-everywhere", "banned",
                 "no-node",
-                "no-quorum", "order", "machine-down", "circle", "deadlock", "starts-wait", "may-still-run", "held", "node-joining");
+                "no-quorum", "order", "machine-down", "circle", "deadlock", "starts-wait", "may-still-run", "held", "node-joining",
+                "unexplained");
         assertThat(Reason.values()).extracting(Reason::text).doesNotHaveDuplicates();
     }
 

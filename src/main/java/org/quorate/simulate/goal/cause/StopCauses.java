@@ -65,7 +65,7 @@ record StopCauses(Facts facts, Outcome outcome, ChainBuilder chain) {
             case REFUSED, UNNOTIFIED, UNNAMED, MISCONFIGURED, STARTUP_FENCING, UNFENCING -> Kind.FAULT;
             case FENCING, UNFENCED, NO_FENCING_DEVICE -> Kind.FENCING;
             case QUORUM -> Kind.QUORUM;
-            case INSTANCES, FAILED, GUEST, PENDING -> Kind.RESOURCE;
+            case INSTANCES, FAILED, GUEST, PENDING, UNEXPLAINED -> Kind.RESOURCE;
         };
     }
 }

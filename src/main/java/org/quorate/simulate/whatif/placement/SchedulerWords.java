@@ -36,6 +36,7 @@ final class SchedulerWords {
             case UNFENCED -> "may-still-run";
             case HELD -> "held";
             case PENDING -> "node-joining";
+            case UNEXPLAINED -> "unexplained";
         };
     }
 }
