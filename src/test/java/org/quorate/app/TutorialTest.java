@@ -91,6 +91,7 @@ class TutorialTest {
                 }
                 Matcher picture = PICTURE.matcher(line);
                 if (picture.find() && Boolean.getBoolean("tutorial.pictures")) {
+                    user.awaitEndOfNotes();
                     user.takePicture(PAGE.resolveSibling(picture.group(1)));
                 }
             }

@@ -152,10 +152,13 @@ final class TutorialUser implements AutoCloseable {
         activate(entry::fire, null);
     }
 
-    /// Waits for passing notes to disappear, because they can cover the picture.
-    void takePicture(Path file) throws TimeoutException {
+    /// Waits until the only notes are those that need an answer. The others disappear after a few seconds, and can cover a picture.
+    void awaitEndOfNotes() throws TimeoutException {
         Frames.until(() -> front().getRoot().lookupAll(".notes > .note").stream()
                 .allMatch(note -> note.getStyleClass().contains("asking")));
+    }
+
+    void takePicture(Path file) {
         onFx(() -> {
             Snapshot.write(front(), file);
             return file;
