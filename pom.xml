@@ -79,6 +79,7 @@
     <dependency><groupId>org.kordamp.ikonli</groupId><artifactId>ikonli-materialdesign2-pack</artifactId><version>${ikonli.version}</version></dependency>
     <dependency><groupId>org.fxmisc.richtext</groupId><artifactId>richtextfx</artifactId><version>0.11.7</version></dependency>
     <dependency><groupId>org.fxmisc.flowless</groupId><artifactId>flowless</artifactId><version>0.7.4</version></dependency>
+    <dependency><groupId>org.fxmisc.undo</groupId><artifactId>undofx</artifactId><version>2.1.1</version></dependency>
     <dependency><groupId>org.reactfx</groupId><artifactId>reactfx</artifactId><version>2.0-M5</version></dependency>
     <dependency>
       <groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.3</version>
