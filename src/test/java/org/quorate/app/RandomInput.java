@@ -31,6 +31,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.Region;
 import javafx.scene.robot.Robot;
+import javafx.stage.Modality;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -108,6 +109,7 @@ final class RandomInput {
 
     /// Does one thing, in the dialog if one is open.
     void act() throws InterruptedException {
+        on(this::closeOtherDesignerWindows);
         Optional<Window> dialog = on(
                 () -> Window.getWindows().stream().filter(window -> window != stage && window instanceof Stage).reduce((_, last) -> last));
         inDialog = dialog.isPresent() ? inDialog + 1 : 0;
@@ -122,6 +124,17 @@ final class RandomInput {
             click(dialog.get(), false);
         } else {
             actInWindow();
+        }
+    }
+
+    /// Keys in a menu or in the list of commands can still open a new window. It is no dialog, so Escape does not close it.
+    private void closeOtherDesignerWindows() {
+        for (Window window : List.copyOf(Window.getWindows())) {
+            if (window != stage && window instanceof Stage other && other.getOwner() == null && other.getModality() == Modality.NONE) {
+                tell("close the window " + other.getTitle());
+                other.hide();
+                stage.requestFocus();
+            }
         }
     }
 
