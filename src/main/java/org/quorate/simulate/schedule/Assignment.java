@@ -66,7 +66,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
     }
 
     private static boolean areSameStop(Placed one, Placed other) {
-        return one.node().isEmpty() && other.node().isEmpty() && !other.stuck() && one.before().equals(other.before());
+        return one.node().isEmpty() && !other.runs() && !other.stuck() && one.before().equals(other.before());
     }
 
     private static boolean isIdle(Placed placed) {

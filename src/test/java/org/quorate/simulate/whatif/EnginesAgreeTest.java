@@ -136,6 +136,21 @@ class EnginesAgreeTest {
     }
 
     @Test
+    void onWhyAServiceStopsWithItsGuestNode() throws UnclearEventException {
+        RealTool.require("crm_simulate");
+        Design design = Designs.cluster().hosts(3).fenceEach().guest("vm1", "guest1").confine("vm1", "node1")
+                .resource("db").confine("db", "guest1").design();
+        Facts facts = Facts.of(design.topology());
+        WhatIf theirs = WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(60).orElseThrow()));
+        List<List<String>> loss = List.of(List.of("fail:node1"));
+
+        Outcome ourOutcome = ScenarioRun.play(WhatIf.of(facts, Engine.BUILT_IN), loss).getLast();
+        Outcome theirOutcome = ScenarioRun.play(theirs, loss).getLast();
+
+        assertThat(theirOutcome.fates()).hasSameElementsAs(ourOutcome.fates());
+    }
+
+    @Test
     void aStopThatOnlyCrmSimulatePlansIsNotBlamedOnOfflineNodes() throws CrmSimulate.Failure {
         RealTool.require("crm_simulate");
         Designs running = Designs.cluster().hosts(2).fenceEach().resource("db");
