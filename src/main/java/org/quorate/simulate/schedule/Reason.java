@@ -35,8 +35,8 @@ public enum Reason {
     UNFENCED("the resource may still run on a node that cannot be fenced"),
     HELD("a resource that must stop first cannot be stopped"),
     PENDING("a node is still joining the cluster"),
-    /// crm_simulate gives no reasons, and the built-in scheduler has none for this stop
-    UNEXPLAINED("crm_simulate stops the resource without giving a reason");
+    /// crm_simulate gives no reasons, and the built-in scheduler has none for this instance
+    UNEXPLAINED("crm_simulate does not run the resource, and gives no reason");
 
     private final String text;
 
