@@ -35,6 +35,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.WindowDialogs;
+import org.quorate.app.shell.Notices;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.model.Design;
 import org.testfx.util.WaitForAsyncUtils;
@@ -154,8 +155,8 @@ final class TutorialUser implements AutoCloseable {
 
     /// Waits until the only notes are those that need an answer. The others disappear after a few seconds, and can cover a picture.
     void awaitEndOfNotes() throws TimeoutException {
-        Frames.until(() -> front().getRoot().lookupAll(".notes > .note").stream()
-                .allMatch(note -> note.getStyleClass().contains("asking")));
+        Notices notices = window.parts().notices();
+        Frames.until(() -> notices.questions().containsAll(notices.notes().getChildrenUnmodifiable()));
     }
 
     void takePicture(Path file) {
