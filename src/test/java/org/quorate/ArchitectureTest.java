@@ -210,7 +210,7 @@ class ArchitectureTest {
     /// Every type that `Facts` returns would become part of the rule API.
     @ArchTest
     static void theRuleApiHasOnlyReleasedTypes(JavaClasses classes) throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/releases/14aa7d49/rule-api/types.txt"));
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/releases/022f64711/rule-api/types.txt"));
 
         assertThat(RuleApi.types(classes)).as("see \"Add a fact\" in docs/extending.md").containsExactlyInAnyOrderElementsOf(released);
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
@@ -18,6 +19,7 @@ final class AnswerPromises {
 
     private static final Pattern OPTION = Pattern.compile("(?<= )(--[a-z-]+|-[a-zA-Z])\\b");
     private static final Pattern SETTING = Pattern.compile("(?<=[ (])[A-Z]+(_[A-Z]+)+(?==)");
+    private static final Pattern FUNCTIONS = Pattern.compile("(?m)^FUNCTIONS=\\((.*)\\)$");
     /// From the id of a rule to the last choice, which accepts the finding.
     private static final Pattern QUESTION = Pattern.compile("(?s)\\b([A-Z]+-\\d+) .*?\n +a ");
     /// Columns with sentences, estimates or paths, of which only the name and position are promised.
@@ -54,17 +56,26 @@ final class AnswerPromises {
         script.lines().takeWhile(line -> line.startsWith("#")).forEach(this::addSettings);
     }
 
+    void addFunctions(String changeScript) {
+        FUNCTIONS.matcher(changeScript).results().flatMap(list -> Stream.of(list.group(1).split(" ")))
+                .forEach(function -> lines.add("function " + function));
+    }
+
     void addFields(JsonNode answer) {
         addFields("", answer);
     }
 
-    /// The keys of `placement` and of the sets by node and service are names of the design, and no fields.
+    /// The keys of `placement`, of `found.nodes` and of the sets by node and service are names of the design, and no fields.
+    static String pathOf(String parent, String key) {
+        boolean isName = parent.matches(".*\\.(placement|found\\.nodes|cutSets\\.\\w+)");
+        return parent + "." + (isName ? "NAME" : key);
+    }
+
     private void addFields(String path, JsonNode value) {
         if (value.isArray()) {
             value.forEach(item -> addFields(path + "[]", item));
         } else if (value.isObject()) {
-            boolean byName = path.matches(".*\\.(placement|cutSets\\.\\w+)");
-            value.forEachEntry((key, part) -> addFields(path + "." + (byName ? "NAME" : key), part));
+            value.forEachEntry((key, part) -> addFields(pathOf(path, key), part));
         } else if (!value.isNull()) {
             lines.add("field " + path + " " + value.getNodeType().name().toLowerCase(Locale.ROOT));
         }

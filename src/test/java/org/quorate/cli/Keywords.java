@@ -22,6 +22,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Harm;
 import org.quorate.simulate.explain.Ground;
+import org.quorate.simulate.found.NodeCondition;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.headroom.Headroom;
@@ -50,6 +51,7 @@ final class Keywords {
             of("consequences.severity", Severity.class, Severity::word).and("gain"),
             new Vocabulary("results.level defaultConfiguration.level", List.of("error", "warning", "note")),
             new Vocabulary("startState", List.of("imported", "fresh")),
+            of("found.nodes.NAME", NodeCondition.class, NodeCondition::word),
             of("harm", Harm.class, Harm::word),
             of("goals.kind restarts.kind", FailureKind.class, FailureKind::word).and("scenario"),
             of("goals.verdict restarts.verdict", GoalVerdict.class, GoalVerdict::word),
@@ -140,7 +142,7 @@ final class Keywords {
         if (value.isArray()) {
             value.forEach(item -> collectUndeclared(path, item, undeclared));
         } else if (value.isObject()) {
-            value.forEachEntry((key, part) -> collectUndeclared(path + "." + key, part, undeclared));
+            value.forEachEntry((key, part) -> collectUndeclared(AnswerPromises.pathOf(path, key), part, undeclared));
         } else if (value.isTextual()) {
             List<String> declared = IN_JSON.stream().filter(each -> each.isAt(path)).flatMap(each -> each.words().stream()).toList();
             if (!declared.isEmpty() && !declared.contains(value.asText())) {

@@ -67,6 +67,7 @@ record ReleasedCall(Path release, String line, List<String> promises) {
             found.addQuestions(answer.err());
         } else if (line.matches("quorate diff .*--format pcs")) {
             found.addSettingsOfHeader(answer.out());
+            found.addFunctions(answer.out());
         } else if (line.matches("quorate learn .*--format csv")) {
             found.addLessonTable(CsvText.rows(answer.out()));
         } else if (line.matches(".*--format (csv|flows|firewall)")) {

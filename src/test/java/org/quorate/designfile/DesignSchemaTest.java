@@ -44,7 +44,7 @@ class DesignSchemaTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 697840f", "3, 85b3ee16", "4, ee6a7b90", "5, 19871cd6", "6, 14aa7d49"})
+    @CsvSource({"2, 697840f", "3, 85b3ee16", "4, ee6a7b90", "5, 19871cd6", "6, 14aa7d49", "7, 022f64711"})
     void theSchemaThatReleasedDesignsNameStillAcceptsThem(int version, String release) throws IOException {
         try (InputStream released = DesignSchema.class.getResourceAsStream("/schema/quorate-design-%d.schema.json".formatted(version))) {
             JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(released);
@@ -56,7 +56,8 @@ class DesignSchemaTest {
 
     /// The checksums are those of the releases' own schemas. Never update one: a new key or value needs a new format version.
     @ParameterizedTest
-    @CsvSource({"2, 2cad89e7d9b6f753", "3, e54ee12fb5e281af", "4, 0a5c97aa4060ceb6", "5, 8ca96e84b946c1d6", "6, 446098d13086dfa6"})
+    @CsvSource({"2, 2cad89e7d9b6f753", "3, e54ee12fb5e281af", "4, 0a5c97aa4060ceb6", "5, 8ca96e84b946c1d6", "6, 446098d13086dfa6",
+        "7, 28525312ab06a013"})
     void aReleasedSchemaChangesOnlyInItsDescriptions(int version, String checksum) throws IOException {
         String schema = Files.readString(Path.of("src/main/resources/schema/quorate-design-%d.schema.json".formatted(version)));
         String keysAndValues = schema.replaceAll("(?m)^ *\"description\" : \".*\n", "");

@@ -1,0 +1,4 @@
+quorate: 7
+agents:
+  ocf:shop:ledger: is server keeps-data
+  stonith:fence_never: is always-fails
