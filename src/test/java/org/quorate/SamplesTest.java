@@ -28,8 +28,9 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
-import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
@@ -109,8 +110,7 @@ class SamplesTest {
         assertThat(design.topology().all(ClusterNode.class)).allMatch(node -> node.platform().isPresent());
         Checker checker = new Checker(Rules.standard());
         Facts facts = Facts.of(design.topology());
-        CheckResult ofRules = checker.check(design, facts);
-        assertThat(checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules)).unjudged()).isEmpty();
+        assertThat(DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result().unjudged()).isEmpty();
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class Advisor {
         this.checker = checker;
         this.design = design;
         this.facts = facts;
-        fresh = new Lazy<>(() -> DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts()));
+        fresh = new Lazy<>(() -> DesignCheck.of(checker, design, facts.withoutStatus()));
     }
 
     /// Whether the design is small enough for `sweep` and the report to include advice.

@@ -13,7 +13,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Facts;
 import org.quorate.cli.output.CheckReport;
 import org.quorate.cli.output.CheckText;
 import org.quorate.cli.output.Checked;
@@ -29,17 +28,14 @@ import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
-import org.quorate.model.Primitive;
-import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.platform.FileNames;
 import org.quorate.platform.OperatingSystem;
-import org.quorate.rules.Cause;
-import org.quorate.rules.CheckResult;
+import org.quorate.rules.Assessment;
 import org.quorate.rules.Checker;
-import org.quorate.rules.FixForecast;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.found.FoundState;
-import org.quorate.simulate.goal.GoalMatrix;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -151,23 +147,29 @@ final class CheckCommand implements Callable<Integer> {
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
             Checker checker = search.apply(design.checkedBy(profiling.checker(rules, said, design.name())));
-            Facts facts = Facts.of(said.topology());
-            CheckResult ofRules = design.places().withLines(checker.checkInParallel(said, facts));
-            GoalMatrix goals = checker.goals(said, facts, ofRules);
-            boolean grouped = format == Format.text || format == Format.json;
-            if (grouped && FixForecast.applies(said, ofRules)) {
-                ofRules = FixForecast.marked(checker, said, design.hasStatus() ? design.factsWithStatus(said) : facts, ofRules);
-            }
-            CheckResult result = checker.withGoals(ofRules, said, facts, goals);
-            boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
-            // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
-            boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(input.log()::mayLackChanges)
-                    && (isBuilt || !said.topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
-            checked.add(new Checked(design.name(), said, facts, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
-                    verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt,
-                    goals, events -> replay(design.name(), events)));
+            checked.add(check(design, DesignCheck.of(checker, said).inParallel(), input.log()));
         }
         return checked;
+    }
+
+    private Checked check(DesignFiles.Named design, DesignCheck plain, InputLog log) throws Refusal, IOException, UnusableFileException {
+        boolean grouped = format == Format.text || format == Format.json;
+        DesignCheck check = withLines(plain, design);
+        if (grouped && check.canTryFixes()) {
+            check = check.withFixesTried(design.hasStatus() ? design.factsWithStatus(check.design()) : check.facts());
+        }
+        boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
+        // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
+        boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(log::mayLackChanges)
+                && (isBuilt || !check.design().topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
+        Optional<DesignCheck> whole = mayBeAll && (grouped || isBuilt) ? check.ifNothingElse() : Optional.empty();
+        Assessment assessment = check.assess(GoalScope.REQUIRED);
+        return new Checked(design.name(), assessment, design.places(), grouped ? assessment.causes() : List.of(), verdicts(check.design()),
+                whole.map(each -> ifNothingElse(each, design)), isBuilt, events -> replay(design.name(), events));
+    }
+
+    private static DesignCheck withLines(DesignCheck check, DesignFiles.Named design) {
+        return check.reporting(design.places().withLines(check.ofRules()));
     }
 
     private Map<String, FoundState> found(CheckInput input) throws Refusal, UnusableFileException {
@@ -195,18 +197,9 @@ final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    /// People bring the commands that built their cluster, and most rules cannot know that these are all. Without resources there is nothing
-    /// that could be the whole.
-    private static Optional<Checked> ifNothingElse(DesignFiles.Named files, Design said, Checker checker, CheckResult certain) {
-        Design whole = AssumeNothingElse.none(said);
-        if (whole == said || whole.topology().cluster().unknown().contains(ClusterPart.PARAMETERS)
-                || whole.topology().all(Primitive.class).findAny().isEmpty() || certain.unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
-            return Optional.empty();
-        }
-        Facts facts = Facts.of(whole.topology());
-        CheckResult more = files.places().withLines(checker.check(whole, facts)).beyond(certain);
-        return Optional.of(new Checked(files.name(), whole, facts, checker.rules(), more, files.places(), Cause.of(checker, whole, more),
-                List.of(), Optional.empty(), false, GoalMatrix.EMPTY, _ -> Optional.empty()));
+    private static Checked ifNothingElse(DesignCheck whole, DesignFiles.Named design) {
+        Assessment more = withLines(whole, design).assess(GoalScope.NONE);
+        return new Checked(design.name(), more, design.places(), more.causes(), List.of(), Optional.empty(), false, _ -> Optional.empty());
     }
 
     private List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {

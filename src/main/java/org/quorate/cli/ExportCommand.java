@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
@@ -45,11 +44,11 @@ import org.quorate.model.ElementId;
 import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
-import org.quorate.rules.CheckResult;
+import org.quorate.rules.Assessment;
 import org.quorate.rules.Checker;
-import org.quorate.rules.GoalSummary;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.simulate.Status;
-import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.HostTable;
 import org.quorate.spreadsheet.XlsxWriter;
@@ -189,13 +188,10 @@ final class ExportCommand implements Callable<Integer> {
         DesignFiles.Named named = read();
         Checker checker = checker(named);
         Design design = checker.described(targeted(named.design()));
-        Facts facts = Facts.of(design.topology());
-        CheckResult ofRules = checker.check(design, facts);
         ExportOptions chosen = options(design, checker);
-        GoalMatrix goals = exporter.printsVerdict(chosen) ? checker.goals(design, facts, ofRules) : GoalMatrix.EMPTY;
-        CheckResult checked = checker.withGoals(ofRules, design, facts, goals);
-        List<String> errors = UnknownParts.before(checked.errors(), design);
-        ExportOptions options = chosen.withFindings(errors).withGoals(GoalSummary.lines(goals, checked));
+        Assessment checked = DesignCheck.of(checker, design).assess(exporter.printsVerdict(chosen) ? GoalScope.REQUIRED : GoalScope.NONE);
+        List<String> errors = UnknownParts.before(checked.result().errors(), design);
+        ExportOptions options = chosen.withFindings(errors).withGoals(checked.goalSummary());
         RunnerFile runnerFile = runner == null ? null : new RunnerFile(runner);
         ExportResult result = export(exporter, design, runnerFile == null ? options : options.withRunner(runnerFile.fileName()));
         errors.forEach(error -> streams.err().println("error: " + Terminal.line(error)));
@@ -325,17 +321,15 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private ExportOptions.Look look(Design design, Checker checker) throws Refusal {
-        List<Finding> found = overlay == Overlay.FINDINGS ? checker.check(design).findings() : List.of();
+        DesignCheck check = DesignCheck.of(checker, design);
+        List<Finding> found = overlay == Overlay.FINDINGS ? check.findings() : List.of();
         try {
             return ExportOptions.Look.PRINT.withColours(theme).withOverlay(overlay, found).withLegend(legend).withScale(scale)
                     .withView(switch (view) {
                         case HARDWARE -> HardwarePicture.NORMAL;
                         case CLUSTER -> ClusterPicture.NORMAL;
                         case SERVICES -> ServicesPicture.WHOLE;
-                        case GOALS -> {
-                            Facts facts = Facts.of(design.topology());
-                            yield new GoalsPicture(() -> GoalOverview.of(checker.allGoals(design, facts), facts));
-                        }
+                        case GOALS -> new GoalsPicture(() -> GoalOverview.of(check.goals(GoalScope.ALL), check.facts()));
                     });
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());

@@ -21,11 +21,13 @@ import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.model.edit.Assumed;
 import org.quorate.platform.FileNames;
 import org.quorate.rules.ActivatingFixes;
+import org.quorate.rules.Assessment;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
 import org.quorate.simulate.goal.GoalMiss;
@@ -111,7 +113,8 @@ final class FixCommand implements Callable<Integer> {
         Design settled = asksForGoals && !fixed.applied().isEmpty() ? advice.askAboutGoals(fixed.design()) : fixed.design();
         Design result = ask || !only.isEmpty() ? advice.adviseOnFindings(settled, isWanted, ask) : settled;
         Facts facts = result.equals(fixed.design()) ? fixed.checked().facts() : Facts.of(result.topology());
-        CheckResult left = checkWithGoals(checker, result, facts);
+        Assessment checked = start.after(result, facts).assess(GoalScope.REQUIRED);
+        CheckResult left = checked.result();
         if (fixed.applied().isEmpty() && result.equals(assumed)) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding has an automatic fix." : "Nothing was fixed.");
@@ -125,16 +128,11 @@ final class FixCommand implements Callable<Integer> {
             write(design, result);
         }
         if (left.findings().stream().anyMatch(finding -> finding.rule().equals(GoalMiss.RULE))) {
-            streams.notes().println(checker.goals(result, facts).headline() + (asksForGoals ? "." : ". Use --ask to see possible changes."));
+            streams.notes().println(checked.goals().headline() + (asksForGoals ? "." : ". Use --ask to see possible changes."));
         }
         tellWhatIsLeft(left);
         FixInterruptions.lines(assumed, result, present.observed()).forEach(streams.notes()::println);
         return ExitCode.FINE;
-    }
-
-    private static CheckResult checkWithGoals(Checker checker, Design design, Facts facts) {
-        CheckResult ofRules = checker.check(design, facts);
-        return checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules));
     }
 
     private int accept(DesignFiles.Named design, Design assumed, Checker checker, String reason) throws Refusal, IOException {
@@ -145,8 +143,8 @@ final class FixCommand implements Callable<Integer> {
         if (until.filter(day -> !day.isAfter(LocalDate.now())).isPresent()) {
             throw new Refusal("--until is the date on which the acceptance expires. Specify a date after today.");
         }
-        Facts facts = Facts.of(assumed.topology());
-        List<Finding> meant = checkWithGoals(checker, assumed, facts).findings().stream()
+        DesignCheck check = DesignCheck.of(checker, assumed);
+        List<Finding> meant = check.assess(GoalScope.REQUIRED).result().findings().stream()
                 .filter(finding -> only.stream().anyMatch(finding.rule()::equalsIgnoreCase)).toList();
         Design accepted = assumed;
         for (Finding finding : meant) {
@@ -160,7 +158,7 @@ final class FixCommand implements Callable<Integer> {
         if (!dryRun) {
             write(design, accepted);
         }
-        tellWhatIsLeft(checkWithGoals(checker, accepted, facts));
+        tellWhatIsLeft(check.after(accepted, check.facts()).assess(GoalScope.REQUIRED).result());
         return ExitCode.FINE;
     }
 

@@ -25,8 +25,10 @@ import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -150,7 +152,8 @@ final class SimulateCommand implements Callable<Integer> {
             } else if (explanation.isPresent()) {
                 new ExplanationText(caveats, streams.text()).write(explanation.get(), run);
             } else {
-                new OutcomeText(facts, whatIf, checker.stepGoals(design, whatIf), caveats, streams.text()).write(run);
+                StepGoals goals = DesignCheck.of(checker, design, whatIf.facts()).verdicts().ofSteps(whatIf);
+                new OutcomeText(facts, whatIf, goals, caveats, streams.text()).write(run);
             }
             return caveats.refusal().isEmpty() && run.checks().stream().allMatch(ScenarioRun.Check::isMet) ? ExitCode.FINE : ExitCode.FOUND;
         } catch (UnclearEventException unclear) {

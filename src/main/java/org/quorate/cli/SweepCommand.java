@@ -17,6 +17,8 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalVerdicts;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
@@ -101,12 +103,13 @@ final class SweepCommand implements Callable<Integer> {
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
                 size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(design, facts, each)));
         boolean starts = whatIf.refusal().isEmpty();
+        GoalVerdicts goals = DesignCheck.of(checker, design, facts).verdicts();
         if (format == Format.json) {
-            report.json(result, restarts && starts ? checker.goalsIncluding(design, facts, FailureKind.RESTARTS) : GoalMatrix.EMPTY,
+            report.json(result, restarts && starts ? goals.including(FailureKind.RESTARTS) : GoalMatrix.EMPTY,
                     streams.out());
         } else {
             List<FailureKind> kinds = restarts ? FailureKind.OF_GOALS : FailureKind.SINGLE;
-            report.text(result, starts ? checker.goalsIncluding(design, facts, kinds) : GoalMatrix.EMPTY, new Advisor(checker, design, facts),
+            report.text(result, starts ? goals.including(kinds) : GoalMatrix.EMPTY, new Advisor(checker, design, facts),
                     streams.text());
         }
         return ExitCode.FINE;

@@ -189,7 +189,7 @@ public final class Comparison {
         Facts later = both.later();
         Verdicts old = Verdicts.of(aligned.before(), earlier, checker, Scope.everything(List.of()));
         Verdicts now = Verdicts.of(aligned.after(), later, checker, Scope.everything(List.of()));
-        return new Judged(aligned, old, now, new GoalComparison(checker, aligned, old, now),
+        return new Judged(aligned, old, now, new GoalComparison(old.check(), now.check()),
                 changes.isEmpty() ? List.of() : List.copyOf(new ResourceMoves(earlier, later).all()),
                 changes.isEmpty() ? List.of() : Hazards.of(before, OperatorSettings.keep(kept, after), changes, earlier, later));
     }
@@ -326,7 +326,7 @@ public final class Comparison {
 
     /// What is wrong with the later design, a sentence each; nothing is asked when nothing differs.
     public List<String> errors() {
-        return judged().stream().flatMap(both -> Stream.concat(both.now().checked().errors().stream(), both.goals().errors().stream()))
+        return judged().stream().flatMap(both -> both.goals().errors().stream())
                 .toList();
     }
 

@@ -2,14 +2,15 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
-import org.quorate.model.FailureKind;
 import org.quorate.rules.CheckResult;
-import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
@@ -21,55 +22,35 @@ import org.quorate.simulate.sweep.SingleFailures;
 /// Their outlines decide what has changed. The conditions are identified only for a text that names them.
 final class GoalComparison {
 
-    private final Checker checker;
-    private final Alignment designs;
-    private final Facts earlier;
-    private final Verdicts now;
+    private final DesignCheck old;
+    private final DesignCheck now;
     private final ResultComparison results;
     private final Lazy<GoalMatrix> before;
-    private final Lazy<GoalMatrix> after;
-    private final Lazy<GoalMatrix> explainedBefore;
-    private final Lazy<GoalMatrix> explainedAfter;
     private final Lazy<GoalMatrix> earlierResults;
-    private final Lazy<CheckResult> findings;
+    private final Lazy<List<String>> errors;
     private final Lazy<VariantSummary> variants;
     /// Whether both clusters start, and differ in more than their goals and settings.
     private final boolean comparesResults;
 
-    GoalComparison(Checker checker, Alignment designs, Verdicts old, Verdicts now) {
-        this.checker = checker;
-        this.designs = designs;
+    GoalComparison(DesignCheck old, DesignCheck now) {
+        this.old = old;
         this.now = now;
-        earlier = old.facts();
-        results = new ResultComparison(earlier, now.facts());
-        explainedBefore = new Lazy<>(() -> checker.goals(designs.before(), old.facts(), old.checked()));
-        explainedAfter = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
-        before = new Lazy<>(() -> hasVerdicts(designs.before()) ? checker.outline(designs.before(), old.facts(), old.checked(), List.of())
-                : explainedBefore.get());
-        after = new Lazy<>(() -> checker.outline(designs.after(), now.facts(), now.checked(), FailureKind.SINGLE));
-        earlierResults = new Lazy<>(() -> checker.outlineOfResults(designs.before(), old.facts(),
-                WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after.get())));
-        CheckResult none = new CheckResult(List.of(), List.of(), List.of());
-        findings = new Lazy<>(() -> hasVerdicts() ? ofGoals(after.get()) : none);
-        variants = new Lazy<>(() -> summarise(old));
-        comparesResults = !designs.before().topology().equals(designs.after().topology())
+        results = new ResultComparison(old.facts(), now.facts());
+        before = new Lazy<>(() -> hasVerdicts(old.design()) ? old.verdicts().outline(List.of()) : old.goals());
+        earlierResults = new Lazy<>(() -> old.verdicts()
+                .outlineOfResults(WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after())));
+        errors = new Lazy<>(() -> now.assess(hasVerdicts() ? GoalScope.OUTLINE : GoalScope.NONE).result().errors());
+        variants = new Lazy<>(this::summarise);
+        comparesResults = !old.design().topology().equals(now.design().topology())
                 && Stream.of(old, now).allMatch(each -> VoteRules.of(each.facts()).refusal().isEmpty());
     }
 
-    /// The other findings decide whether a miss is an error or a warning below one of them. They are reported elsewhere.
-    private CheckResult ofGoals(GoalMatrix matrix) {
-        CheckResult others = now.checked();
-        CheckResult all = checker.withGoals(others, designs.after(), now.facts(), matrix);
-        return new CheckResult(without(all.findings(), others.findings()), without(all.muted(), others.muted()),
-                without(all.unjudged(), others.unjudged()));
-    }
-
-    private static <T> List<T> without(List<T> all, List<T> others) {
-        return all.stream().filter(each -> !others.contains(each)).toList();
+    private GoalMatrix after() {
+        return now.goals(GoalScope.OUTLINE);
     }
 
     private boolean hasVerdicts() {
-        return hasVerdicts(designs.after());
+        return hasVerdicts(now.design());
     }
 
     private static boolean hasVerdicts(Design design) {
@@ -77,57 +58,59 @@ final class GoalComparison {
     }
 
     List<Consequence> verdicts() {
-        boolean differ = hasVerdicts() && !changes(results, before.get(), after.get()).isEmpty();
-        return differ ? changes(results, explainedBefore.get(), explainedAfter.get()) : List.of();
+        boolean differ = hasVerdicts() && !changes(results, before.get(), after()).isEmpty();
+        return differ ? changes(results, old.goals(), now.goals(GoalScope.ALL)) : List.of();
     }
 
     /// The same for a design that lacks some of the changes.
     List<Consequence> verdicts(Design design, Facts facts) {
-        return changes(new ResultComparison(earlier, facts), explainedBefore.get(), checker.goals(design, facts));
+        return changes(new ResultComparison(old.facts(), facts), old.goals(), now.after(design, facts).goals());
     }
 
     private List<Consequence> changes(ResultComparison compared, GoalMatrix former, GoalMatrix later) {
         return new GoalChanges(compared, former, later,
-                (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
+                (rule, usual) -> now.checker().effectiveSeverity(rule, usual, now.design().settings()))
                 .consequences();
     }
 
     /// @param reported the consequences that are not repeated
     WorseResults results(List<Consequence> reported) {
-        return comparesResults ? new WorseResults(results, earlierResults.get(), after.get(), reported)
+        return comparesResults ? new WorseResults(results, earlierResults.get(), after(), reported)
                 : new WorseResults(results, GoalMatrix.EMPTY, GoalMatrix.EMPTY, reported);
     }
 
     /// Returns the services for which a search ended early, so that a worse result can be missing.
     List<String> cutShort() {
-        return Stream.of(after, earlierResults).filter(_ -> comparesResults).flatMap(matrix -> matrix.get().cells().stream())
+        return Stream.<Supplier<GoalMatrix>>of(this::after, earlierResults).filter(_ -> comparesResults).flatMap(matrix -> matrix.get()
+                .cells().stream())
                 .filter(GoalCell::isCutShort).map(cell -> cell.service().name()).distinct().toList();
     }
 
     Optional<String> headline() {
-        return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after.get())
+        return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after())
                 .map(text -> text + GoalSummary.headline(before.get()).filter(old -> !old.equals(text)).map(" Before: "::concat).orElse(
                         ""));
     }
 
+    /// Returns the errors of the later design, including its missed goals.
     List<String> errors() {
-        return findings.get().errors();
+        return errors.get();
     }
 
     List<String> summary() {
-        return hasVerdicts() ? GoalSummary.lines(explainedAfter.get(), ofGoals(explainedAfter.get())) : List.of();
+        return hasVerdicts() ? now.assess(GoalScope.ALL).goalSummary() : List.of();
     }
 
     VariantSummary variants() {
         return variants.get();
     }
 
-    private VariantSummary summarise(Verdicts old) {
-        GoalMatrix allBefore = checker.allGoals(designs.before(), old.facts(), old.checked());
-        GoalMatrix allAfter = explainedAfter.get();
+    private VariantSummary summarise() {
+        GoalMatrix allBefore = old.goals(GoalScope.ALL);
+        GoalMatrix allAfter = now.goals(GoalScope.ALL);
         return new VariantSummary(new GoalRows(results, allBefore, allAfter).rows(), FailureRows.of(allBefore, allAfter),
                 new EquipmentRows(old.facts(), now.facts()).rows(),
-                new SummaryRow("Findings", "", counted(old.checked()), counted(now.checked())));
+                new SummaryRow("Findings", "", counted(old.ofRules()), counted(now.ofRules())));
     }
 
     private static SummaryRow.Cell counted(CheckResult checked) {

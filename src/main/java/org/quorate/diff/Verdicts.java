@@ -24,6 +24,7 @@ import org.quorate.model.OptionHistory;
 import org.quorate.model.Resource;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.quorum.VoteRules;
@@ -44,7 +45,7 @@ final class Verdicts {
     /// findings that somebody has accepted: they are there as before
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Finding> findings = new LinkedHashMap<>();
-    private final CheckResult checked;
+    private final DesignCheck check;
     private final Rules rules;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
@@ -62,7 +63,7 @@ final class Verdicts {
         all.put("quorum", new Verdict("Quorum", Severity.WARNING, quorum.allowance(), -quorum.tolerated().orElse(-1), List.of()));
         CheckResult found = checker.check(design, facts,
                 id -> scope.rules().test(id) || checker.rules().check(id).filter(rule -> !rule.suppresses().isEmpty()).isPresent());
-        checked = found;
+        check = DesignCheck.of(checker, design, facts).reporting(found);
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
             findings.putIfAbsent(key(finding), finding);
@@ -98,8 +99,8 @@ final class Verdicts {
         return Optional.ofNullable(findings.get(consequence.key()));
     }
 
-    CheckResult checked() {
-        return checked;
+    DesignCheck check() {
+        return check;
     }
 
     private void unfenced(FencingMatrix.Row row) {

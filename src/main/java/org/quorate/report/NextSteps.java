@@ -71,7 +71,7 @@ final class NextSteps {
         if (entries.isEmpty()) {
             return Optional.empty();
         }
-        boolean isExact = FixForecast.applies(review.design(), review.result());
+        boolean isExact = review.assessment().check().canTryFixes();
         long offered = review.entries().stream().flatMap(entry -> entry.causes().stream()).map(Cause::finding)
                 .filter(finding -> !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()).count();
         long automatic = isExact && offered > 0 ? appliedFixes() : offered;

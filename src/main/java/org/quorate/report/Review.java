@@ -28,12 +28,13 @@ import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.rules.Cause;
+import org.quorate.rules.Assessment;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.FindingEntry;
-import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalRule;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
@@ -64,10 +65,7 @@ import org.quorate.text.Ranges;
 /// @param hash    the SHA-256 of the design's text, to which signatures are bound
 /// @param facts   in the state of the diagram and the procedures: as found if the cluster was healthy, otherwise with all nodes up
 /// @param found   the cluster with its status, if its CIB has one
-/// @param result  of the rules, without missed goals
-/// @param checked what `check` finds: the same, and the missed goals
-/// @param entries those findings in the order and groups of `check`
-/// @param goals   the source of every statement about survival and downtime
+/// @param entries the findings in the order and groups of `check`
 /// @param fresh   the simulation behind the goals, which ignores an imported status
 /// @param failures every single failure, for its effect on fencing and capacity
 /// @param changes  since an earlier design, when one is named
@@ -79,12 +77,9 @@ public record Review(
         String hash,
         Facts facts,
         Optional<Facts> found,
-        Checker checker,
-        CheckResult result,
-        CheckResult checked,
+        Assessment assessment,
         List<FindingEntry> entries,
         WhatIf whatIf,
-        GoalMatrix goals,
         WhatIf fresh,
         SweepResult failures,
         Optional<Changes> changes,
@@ -114,22 +109,18 @@ public record Review(
                 && !Predictions.of(WhatIf.of(known.withoutStatus())).hasFormerNames();
         Facts facts = withStatus(isUsable ? known : Facts.of(topology), Status.ifHealthy(status));
         Optional<Facts> found = status.map(_ -> withStatus(facts, status));
-        CheckResult result = FixForecast.marked(checker, design, found.orElse(facts), checker.check(design, facts));
-        WhatIf fresh = checker.goalSearch(design, facts).whatIf();
+        DesignCheck check = DesignCheck.of(checker, design, facts).withFixesTried(found.orElse(facts));
+        Assessment checked = check.assess(lacksCluster(facts) ? GoalScope.REQUIRED : GoalScope.ALL);
+        WhatIf fresh = check.verdicts().search().whatIf();
         WhatIf whatIf = StartState.of(facts).isImported() ? WhatIf.of(facts, Engine.BUILT_IN) : fresh;
-        GoalMatrix goals = lacksCluster(facts) ? GoalMatrix.EMPTY : checker.allGoals(design, facts, result);
-        CheckResult checked = checker.withGoals(result, design, facts, lacksCluster(facts) ? checker.goals(design, facts, result) : goals);
         return new Review(
                 design,
                 hash(text),
                 StartState.of(facts).isImported() ? facts : facts.withoutStatus(),
                 found,
-                checker,
-                result,
                 checked,
-                FindingEntry.of(Cause.of(checker, design, checked), facts.withoutStatus()),
+                FindingEntry.of(checked.causes(), facts.withoutStatus()),
                 whatIf,
-                goals,
                 fresh,
                 Sweep.of(fresh.facts(), fresh, false).run(1, (_, _) -> {}, () -> false),
                 Optional.empty(),
@@ -169,7 +160,7 @@ public record Review(
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
         Optional<Facts> unchanged = status.map(_ -> Facts.of(checker.described(alone).topology(), status));
         boolean isGuessed = status.isEmpty() && changed.arePending() && said.cib() && !isRefused();
-        return new Review(design, hash, facts, unchanged, this.checker, result, checked, entries, whatIf, goals, fresh, failures,
+        return new Review(design, hash, facts, unchanged, assessment, entries, whatIf, fresh, failures,
                 Optional.of(changed), isGuessed ? after(earlier) : Optional.empty(), files);
     }
 
@@ -217,7 +208,7 @@ public record Review(
     ///
     /// @param names of the files
     public Review importedFrom(List<String> names) {
-        return new Review(design, hash, facts, found, checker, result, checked, entries, whatIf, goals, fresh, failures, changes, stayed,
+        return new Review(design, hash, facts, found, assessment, entries, whatIf, fresh, failures, changes, stayed,
                 names);
     }
 
@@ -233,12 +224,31 @@ public record Review(
                 : "The report starts with the cluster as found. Predictions and procedures use a fresh start, with all nodes up.");
     }
 
+    public Checker checker() {
+        return assessment.check().checker();
+    }
+
+    /// The findings of the rules, without missed goals.
+    public CheckResult result() {
+        return assessment.check().ofRules();
+    }
+
+    /// The findings of `check`, which include the missed goals.
+    public CheckResult checked() {
+        return assessment.result();
+    }
+
+    /// The source of every statement about survival and downtime.
+    public GoalMatrix goals() {
+        return lacksCluster(facts) ? GoalMatrix.EMPTY : assessment.goals();
+    }
+
     public Rules rules() {
-        return checker.rules();
+        return checker().rules();
     }
 
     Advisor advisor() {
-        return new Advisor(checker, design, fresh.facts());
+        return new Advisor(checker(), design, fresh.facts());
     }
 
     String title() {
@@ -247,11 +257,7 @@ public record Review(
 
     /// Whether nothing can be accepted or predicted: there are errors, or nothing is known of resources and fencing.
     boolean isRefused() {
-        return isRefused(facts, result);
-    }
-
-    private static boolean isRefused(Facts facts, CheckResult result) {
-        return result.count(Severity.ERROR) > 0 || lacksCluster(facts);
+        return result().count(Severity.ERROR) > 0 || lacksCluster(facts);
     }
 
     private static boolean lacksCluster(Facts facts) {
@@ -260,12 +266,12 @@ public record Review(
 
     /// Whether a goal or a saved scenario is missed or unknown.
     boolean hasOpenGoals() {
-        return goals.verdict().filter(worst -> worst == GoalVerdict.NOT_MET || worst == GoalVerdict.UNKNOWN).isPresent();
+        return goals().verdict().filter(worst -> worst == GoalVerdict.NOT_MET || worst == GoalVerdict.UNKNOWN).isPresent();
     }
 
     /// Returns the assumptions of the predictions that are no condition of a verdict.
     List<String> otherAssumptions() {
-        return goals.assumptions().stream().filter(each -> !each.isCondition()).map(Assumption::text).toList();
+        return goals().assumptions().stream().filter(each -> !each.isCondition()).map(Assumption::text).toList();
     }
 
     /// What the cluster runs for its users: no fence devices, and no connections to nodes.
@@ -284,7 +290,8 @@ public record Review(
 
     /// A sentence on the findings, accepted ones too, whose harm the predictions do not show.
     Optional<String> doubts() {
-        return Wording.doubted(Stream.concat(result.findings().stream(), result.muted().stream().map(CheckResult.Muted::finding)).toList(),
+        return Wording.doubted(Stream.concat(result().findings().stream(), result().muted().stream().map(CheckResult.Muted::finding))
+                .toList(),
                 rules(), facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
     }
 
@@ -371,8 +378,8 @@ public record Review(
 
     /// `2 errors, 1 warning, 3 info`, as in the verdict of `check`
     String counts() {
-        return Stream.of(Severity.values()).filter(severity -> severity != Severity.INFO || checked.count(severity) > 0)
-                .map(severity -> severity.counted(checked.count(severity))).collect(Collectors.joining(", "));
+        return Stream.of(Severity.values()).filter(severity -> severity != Severity.INFO || checked().count(severity) > 0)
+                .map(severity -> severity.counted(checked().count(severity))).collect(Collectors.joining(", "));
     }
 
     /// Whether a finding holds up the signature. A warning about a failure that no goal requires does not.

@@ -3,7 +3,6 @@ package org.quorate.rules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,18 +23,12 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirements;
-import org.quorate.simulate.goal.search.GoalSearch;
-import org.quorate.simulate.goal.search.Overloads;
 import org.quorate.simulate.goal.search.SearchLimits;
-import org.quorate.simulate.goal.search.StepGoals;
-import org.quorate.simulate.whatif.WhatIf;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -158,97 +151,17 @@ public final class Checker {
         return isForCluster && !rule.appliesToClusters();
     }
 
-    /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
-    public GoalMatrix goals(Design design, Facts facts) {
-        return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> possibleDoubts(design, facts));
+    SearchLimits limits() {
+        return limits;
     }
 
-    /// The same for a caller that has the result of [#check].
-    public GoalMatrix goals(Design design, Facts facts, CheckResult checked) {
-        return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> checked);
+    LocalDate today() {
+        return today.get();
     }
 
-    /// Returns the verdicts of [#goals] sooner, in a matrix that need not be [explained][GoalMatrix#isExplained].
-    public GoalMatrix verdicts(Design design, Facts facts, CheckResult checked) {
-        return withDoubts(each -> goalSearch(design, each).verdicts(described(design), today.get()), design, facts, () -> checked);
-    }
-
-    /// The same for a caller that reads only the misses; see [GoalSearch#misses].
-    GoalMatrix misses(Design design, Facts facts) {
-        return withDoubts(each -> goalSearch(design, each).misses(described(design), today.get()), design, facts,
-                () -> possibleDoubts(design, facts));
-    }
-
-    /// Returns the required verdicts without the effect of findings.
-    GoalMatrix simulatedGoals(Design design, Facts facts) {
-        if (!design.hasGoals() && design.scenarios().isEmpty()) {
-            return GoalMatrix.EMPTY;
-        }
-        return goalSearch(design, facts).required(described(design), today.get());
-    }
-
-    /// Returns the verdicts for every kind of single failure, and for the other kinds that are required.
-    public GoalMatrix allGoals(Design design, Facts facts) {
-        return goalsIncluding(design, facts, FailureKind.SINGLE);
-    }
-
-    /// Returns the verdicts for some kinds of failure, and for the required ones.
-    public GoalMatrix goalsIncluding(Design design, Facts facts, List<FailureKind> kinds) {
-        return withDoubts(each -> goalSearch(design, each).including(described(design), today.get(), kinds), design, facts,
-                () -> possibleDoubts(design, facts));
-    }
-
-    /// The same for a caller that has the result of [#check].
-    public GoalMatrix allGoals(Design design, Facts facts, CheckResult checked) {
-        return withDoubts(each -> goalSearch(design, each).all(described(design), today.get()), design, facts, () -> checked);
-    }
-
-    /// Returns some columns of that matrix, without the effect of findings and without scenarios.
-    public GoalMatrix results(Design design, Facts facts, List<FailureKind> kinds) {
-        return goalSearch(design, facts).matrix(described(design).withScenarios(List.of()), today.get(), kinds);
-    }
-
-    /// Returns the [outline][GoalSearch#outline] of [#results].
-    public GoalMatrix outlineOfResults(Design design, Facts facts, List<FailureKind> kinds) {
-        return goalSearch(design, facts).outline(described(design).withScenarios(List.of()), today.get(), kinds);
-    }
-
-    /// Returns the [outline][GoalSearch#outline] of [#goalsIncluding].
-    public GoalMatrix outline(Design design, Facts facts, CheckResult checked, List<FailureKind> kinds) {
-        List<FailureKind> all = new ArrayList<>(kinds);
-        all.addAll(new Requirements(described(design, facts), described(design)).kinds());
-        return withDoubts(each -> goalSearch(design, each).outline(described(design), today.get(), all), design, facts, () -> checked);
-    }
-
-    private CheckResult possibleDoubts(Design design, Facts facts) {
-        return check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
-    }
-
-    private GoalMatrix withDoubts(Function<Facts, GoalMatrix> search, Design design, Facts facts, Supplier<CheckResult> checked) {
-        Facts described = described(design, facts);
-        GoalMatrix matrix =
-                Overloads.of(described).inPlainCells(search.apply(facts)).withEmptyGoals(new Requirements(described, design).emptyGoals());
-        if (matrix.cells().stream().noneMatch(cell -> GoalDoubts.canChange(cell, described))) {
-            return matrix;
-        }
-        return doubts(design, facts, checked.get()).apply(matrix, goalSearch(design, facts), search);
-    }
-
-    /// Returns the verdicts for single simulated failures. Findings and missing facts qualify them as in [#goals].
-    public StepGoals stepGoals(Design design, WhatIf whatIf) {
-        Facts facts = whatIf.facts();
-        Lazy<CheckResult> checked = new Lazy<>(() -> possibleDoubts(design, facts));
-        Lazy<GoalDoubts> doubts = new Lazy<>(() -> doubts(design, facts, checked.get()));
-        Map<FailureKind, GoalMatrix> columns = new EnumMap<>(FailureKind.class);
-        Function<FailureKind, GoalMatrix> column = kind -> withDoubts(each -> results(design, each, List.of(kind)), design, facts, checked::get);
-        return new StepGoals(whatIf, design, today.get()).correctedBy((simulated, steps) -> {
-            StepGoals.Result result = doubts.get().apply(simulated, steps);
-            return result.verdict() != GoalVerdict.MET ? result : columns.computeIfAbsent(result.kind(), column)
-                    .cell(result.service().name(), result.kind()).map(result::qualifiedBy).orElse(result);
-        });
-    }
-
-    private GoalDoubts doubts(Design design, Facts facts, CheckResult checked) {
+    /// Returns the findings that can change a verdict.
+    GoalDoubts doubts(Design design, Facts facts) {
+        CheckResult checked = check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
         List<GoalDoubts.Known> doubts = withUsualSeverities(checked, design, facts).stream()
                 .filter(each -> rules.check(each.finding().rule())
                         .filter(rule -> GoalDoubts.counts(rule, each.finding().severity(), rules, facts)).isPresent())
@@ -294,13 +207,8 @@ public final class Checker {
                 .or(() -> Optional.of("The risk is accepted for a goal."));
     }
 
-    /// Returns the search behind these matrices, in which their trials can be simulated again.
-    public GoalSearch goalSearch(Design design, Facts facts) {
-        return GoalSearch.of(described(design, facts), limits);
-    }
-
     /// Adds the findings about goals and scenarios to the result of [#check].
-    public CheckResult withGoals(CheckResult result, Design design, Facts facts, GoalMatrix matrix) {
+    CheckResult withGoals(CheckResult result, Design design, Facts facts, GoalMatrix matrix) {
         List<CheckResult> all = new ArrayList<>(List.of(UncoveredFailures.markedBeyondGoals(result, described(design, facts), matrix)));
         for (Rule rule : rules.checks()) {
             if (rule instanceof GoalRule goals) {

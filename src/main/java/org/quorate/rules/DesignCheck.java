@@ -1,56 +1,94 @@
 package org.quorate.rules;
 
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Trait;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
-import org.quorate.model.ElementId;
-import org.quorate.model.LocationConstraint;
-import org.quorate.model.Resource;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.simulate.Idle;
-import org.quorate.simulate.Placement;
+import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.safety.CheckedDesign;
 
-/// Checks one design on demand, for the guard of changes. Safe for several threads.
+/// Checks one design for the commands, the window, the report and the guard of changes. Rules and goals are computed on demand, each
+/// once, so a caller can ask in stages. Safe for several threads.
 public final class DesignCheck implements CheckedDesign {
 
     private final Checker checker;
     private final Design design;
     private final Facts facts;
-    private final Lazy<CheckResult> result;
-    private final Lazy<GoalMatrix> goals;
-    private final Lazy<GoalMatrix> simulatedGoals;
+    private final Lazy<CheckResult> ofRules;
+    private final Map<GoalScope, Lazy<GoalMatrix>> matrices = new ConcurrentHashMap<>();
 
-    private DesignCheck(Checker checker, Design design, Facts facts) {
+    private DesignCheck(Checker checker, Design design, Facts facts, Supplier<CheckResult> ofRules) {
         this.checker = checker;
         this.design = design;
         this.facts = facts;
-        result = new Lazy<>(() -> checker.check(design, facts));
-        goals = new Lazy<>(() -> checker.goals(design, facts, result.get()));
-        simulatedGoals = new Lazy<>(() -> checker.simulatedGoals(design, facts));
+        this.ofRules = new Lazy<>(ofRules);
     }
 
     public static DesignCheck of(Checker checker, Design design) {
         return of(checker, design, Facts.of(checker.described(design).topology()));
     }
 
-    /// @param facts of the design, with or without the checker's agents
-    public static DesignCheck of(Checker checker, Design design, Facts facts) {
+    /// @param known the facts of the design, with or without the checker's agents
+    public static DesignCheck of(Checker checker, Design design, Facts known) {
         Topology described = checker.described(design).topology();
-        boolean knowsAgents = described.ownAgents().isEmpty() || described.ownAgents().equals(facts.topology().ownAgents());
-        return new DesignCheck(checker, design, knowsAgents ? facts : Facts.of(described, facts.observed()));
+        boolean knowsAgents = described.ownAgents().isEmpty() || described.ownAgents().equals(known.topology().ownAgents());
+        Facts facts = knowsAgents ? known : Facts.of(described, known.observed());
+        return new DesignCheck(checker, design, facts, () -> checker.check(design, facts));
+    }
+
+    /// Returns a check whose rules run on all processors.
+    public DesignCheck inParallel() {
+        return new DesignCheck(checker, design, facts, () -> checker.checkInParallel(design, facts));
+    }
+
+    /// Returns a check that reports these findings of the rules, which a front end has selected or annotated. Verdicts do not change.
+    public DesignCheck reporting(CheckResult shown) {
+        return new DesignCheck(checker, design, facts, () -> shown);
+    }
+
+    /// Whether the design has automatic fixes, and is small enough to try them. Otherwise their number is an upper bound.
+    public boolean canTryFixes() {
+        return FixForecast.applies(design, ofRules());
+    }
+
+    /// Returns a check in which each unsafe automatic fix is a choice, if the fixes [can be tried][#canTryFixes].
+    ///
+    /// @param found the facts with the cluster status, if there is one
+    public DesignCheck withFixesTried(Facts found) {
+        return reporting(FixForecast.marked(checker, design, found, ofRules()));
+    }
+
+    /// Returns a check that reports the further findings if a partial input is the whole cluster. Empty if nothing is missing, or if the
+    /// input has no resources and so cannot be the whole.
+    public Optional<DesignCheck> ifNothingElse() {
+        Design whole = AssumeNothingElse.none(design);
+        if (whole == design || whole.topology().cluster().unknown().contains(ClusterPart.PARAMETERS)
+                || whole.topology().all(Primitive.class).findAny().isEmpty()
+                || ofRules().unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
+            return Optional.empty();
+        }
+        DesignCheck check = of(checker, whole);
+        return Optional.of(check.reporting(check.ofRules().beyond(ofRules())));
     }
 
     @Override
-    public CheckedDesign after(Design changed, Facts itsFacts) {
+    public DesignCheck after(Design changed, Facts itsFacts) {
         return of(checker, changed, itsFacts);
+    }
+
+    public Checker checker() {
+        return checker;
     }
 
     @Override
@@ -63,9 +101,21 @@ public final class DesignCheck implements CheckedDesign {
         return facts;
     }
 
+    /// Returns the result without the findings about goals and scenarios.
+    public CheckResult ofRules() {
+        return ofRules.get();
+    }
+
+    /// Returns all findings, and the verdicts within a scope.
+    public Assessment assess(GoalScope scope) {
+        CheckResult others = ofRules();
+        GoalMatrix goals = goals(scope);
+        return new Assessment(this, goals, checker.withGoals(others, design, facts, goals));
+    }
+
     @Override
     public List<Finding> findings() {
-        return result.get().findings();
+        return ofRules().findings();
     }
 
     @Override
@@ -75,61 +125,40 @@ public final class DesignCheck implements CheckedDesign {
 
     @Override
     public List<Finding> allFindings() {
-        return Stream.concat(findings().stream(), result.get().muted().stream().map(CheckResult.Muted::finding)).toList();
-    }
-
-    @Override
-    public GoalMatrix goals() {
-        return goals.get();
-    }
-
-    @Override
-    public GoalMatrix simulatedGoals() {
-        return simulatedGoals.get();
-    }
-
-    @Override
-    public GoalMatrix misses() {
-        return checker.misses(design, facts);
+        return Stream.concat(findings().stream(), ofRules().muted().stream().map(CheckResult.Muted::finding)).toList();
     }
 
     @Override
     public boolean masks(Finding later) {
-        return checker.rules().isSuppressed(later, allFindings()) || concernsUnfencedNode(later) || concernsStoppedResources(later)
-                || concernsRefusedOptions(later);
+        return new MaskedFindings(checker.rules(), facts).contains(later, allFindings());
     }
 
-    /// Rules ask how a node is fenced only if it can be fenced.
-    private boolean concernsUnfencedNode(Finding later) {
-        return later.has(Trait.FENCING_METHOD) && facts.fencingMatrix().byDevice()
-                .anyMatch(row -> !row.verdict().isPossible() && later.subjects().contains(row.node().element()));
+    @Override
+    public GoalMatrix goals() {
+        return goals(GoalScope.REQUIRED);
     }
 
-    /// Rules cannot compare Corosync's options while it refuses one of the values.
-    private boolean concernsRefusedOptions(Finding later) {
-        boolean readsCorosync =
-                checker.rules().check(later.rule()).filter(rule -> rule.inputs().equals(RequiredInputs.COROSYNC)).isPresent();
-        return readsCorosync && !facts.corosyncUnread().isEmpty();
+    public GoalMatrix goals(GoalScope scope) {
+        return matrices.computeIfAbsent(scope, _ -> new Lazy<>(() -> search(scope))).get();
     }
 
-    /// The scheduler names only the first reason why a resource does not start.
-    private boolean concernsStoppedResources(Finding later) {
-        if (checker.rules().check(later.rule()).filter(rule -> rule.coverage() == Coverage.PLACEMENT).isEmpty()) {
-            return false;
-        }
-        Set<String> stopped = Placement.estimate(facts.withoutStatus()).idle().stream().map(Idle::resource).collect(Collectors.toSet());
-        List<Resource> resources = later.subjects().stream().flatMap(this::placedBy).toList();
-        return !resources.isEmpty() && resources.stream().allMatch(resource -> hasStoppedMember(resource, stopped));
+    private GoalMatrix search(GoalScope scope) {
+        return switch (scope) {
+            case NONE -> GoalMatrix.EMPTY;
+            case VERDICTS -> verdicts().unexplained();
+            case REQUIRED -> verdicts().required();
+            case OUTLINE -> verdicts().outline(FailureKind.SINGLE);
+            case ALL -> verdicts().including(FailureKind.SINGLE);
+        };
     }
 
-    /// Returns the subject if it is a resource, and its resources if it is a location constraint.
-    private Stream<Resource> placedBy(ElementId subject) {
-        List<String> names = facts.topology().find(subject, LocationConstraint.class).map(LocationConstraint::resources).orElse(List.of());
-        return Stream.concat(facts.topology().find(subject, Resource.class).stream(),
-                names.stream().flatMap(name -> facts.resources().find(name).stream()));
+    @Override
+    public GoalMatrix misses() {
+        return verdicts().misses();
     }
 
-    private boolean hasStoppedMember(Resource resource, Set<String> stopped) {
-        return stopped.contains(resource.name()) || facts.resources().primitives(resource).map(Resource::name).anyMatch(stopped::contains);
+    /// Returns the search for other matrices than those of a [GoalScope], and for single failures.
+    public GoalVerdicts verdicts() {
+        return new GoalVerdicts(checker, design, facts);
     }
 }

@@ -25,8 +25,7 @@ public final class FixForecast {
     private FixForecast() {
     }
 
-    /// Whether the design has automatic fixes, and is small enough to try them. Otherwise their number is an upper bound.
-    public static boolean applies(Design design, CheckResult result) {
+    static boolean applies(Design design, CheckResult result) {
         long fixes = result.findings().stream().filter(FixForecast::isAutomatic).count();
         long checks = fixes + (design.hasGoals() || !design.scenarios().isEmpty() ? CHECKS_FOR_GOALS : 0);
         return fixes > 0 && checks * design.topology().elements().size() <= EFFORT;
@@ -35,7 +34,7 @@ public final class FixForecast {
     /// Turns each unsafe automatic fix into a choice, and adds its prices to the finding's reasons.
     ///
     /// @param facts with the cluster status, if there is one
-    public static CheckResult marked(Checker checker, Design design, Facts facts, CheckResult result) {
+    static CheckResult marked(Checker checker, Design design, Facts facts, CheckResult result) {
         if (!applies(design, result)) {
             return result;
         }

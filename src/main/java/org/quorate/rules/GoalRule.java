@@ -9,7 +9,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Settings;
 import org.quorate.simulate.goal.GoalMatrix;
 
-/// A rule that reports the verdicts of a [GoalMatrix]. The matrix needs many simulations, so only [Checker#withGoals] applies the rule.
+/// A rule that reports the verdicts of a [GoalMatrix]. The matrix needs many simulations, so only [DesignCheck#assess] applies the rule.
 public interface GoalRule extends Rule {
 
     /// A problem with its evidence.

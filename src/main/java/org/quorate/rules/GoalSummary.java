@@ -24,7 +24,7 @@ public final class GoalSummary {
 
     /// Returns the headline, then the missed, unknown and accepted goals. Errors are omitted, because a header lists them anyway.
     ///
-    /// @param result that of [Checker#withGoals]
+    /// @param result that of an [Assessment]
     public static List<String> lines(GoalMatrix matrix, CheckResult result) {
         List<String> lines = new ArrayList<>();
         headline(matrix).ifPresent(lines::add);

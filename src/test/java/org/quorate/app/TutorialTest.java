@@ -23,6 +23,7 @@ import org.quorate.app.action.Command;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -105,7 +106,7 @@ class TutorialTest {
         Fenceability fenceability = Fenceability.of(Facts.of(saved.topology()));
         assertThat(fenceability.kind()).as("open only for lack of data").isEqualTo(Verdict.Kind.UNKNOWN);
         assertThat(fenceability.missingFact()).get().asString().contains("power").doesNotContain("cabl");
-        GoalMatrix goals = new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology()));
+        GoalMatrix goals = DesignCheck.of(new Checker(Rules.standard()), saved).goals();
         assertThat(goals.verdict()).contains(GoalVerdict.MET);
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("ip1", "nginx");

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 
 /// Changes a design that meets its goals in ways that must, or must not, change the verdict.
@@ -51,10 +52,10 @@ class GoalCertaintyTest {
     @Test
     void theMatrixNamesTheFindingWithOrWithoutAnEarlierCheck() {
         Design design = GoalCases.parsed(UNCOLOCATED);
-        Facts facts = Facts.of(design.topology());
         Checker checker = new Checker(Rules.standard());
-        assertThat(checker.goals(design, facts, checker.check(design, facts)).required()).hasSize(2)
-                .isEqualTo(checker.goals(design, facts).required()).isEqualTo(checker.allGoals(design, facts).required())
+        assertThat(DesignCheck.of(checker, design).assess(GoalScope.REQUIRED).goals().required()).hasSize(2)
+                .isEqualTo(DesignCheck.of(checker, design).goals().required())
+                .isEqualTo(DesignCheck.of(checker, design).goals(GoalScope.ALL).required())
                 .allSatisfy(cell -> assertThat(cell.detail()).contains("RES-26"));
     }
 

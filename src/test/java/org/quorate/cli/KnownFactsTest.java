@@ -10,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -30,7 +30,7 @@ class KnownFactsTest {
 
     private static GoalMatrix matrix(String text) {
         Design design = GoalCases.parsed(text);
-        return CHECKER.goals(design, Facts.of(design.topology()));
+        return DesignCheck.of(CHECKER, design).goals();
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalTrial;
@@ -101,7 +102,7 @@ class OneFigureLawTest {
             }
         }
         // The summaries also cover crashes, and the other nodes on which a service can stay.
-        Optional<GoalTrial> worst = GoalSearch.of(whatIf.facts()).all(design, LocalDate.EPOCH).slowest();
+        Optional<GoalTrial> worst = GoalSearch.of(whatIf.facts()).including(design, LocalDate.EPOCH, FailureKind.SINGLE).slowest();
         assertSummaries(file, worst.map(trial -> replayed(file, trial)).orElse(0));
     }
 

@@ -20,6 +20,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -65,7 +66,7 @@ class OneVerdictLawTest {
         String file = Files.writeString(folder.resolve("design.yaml"), text).toString();
         Design design = GoalCases.parsed(text);
         Facts facts = Facts.of(design.topology());
-        GoalMatrix inWindow = CHECKER.goalsIncluding(design, facts, FailureKind.SINGLE);
+        GoalMatrix inWindow = DesignCheck.of(CHECKER, design, facts).verdicts().including(FailureKind.SINGLE);
         CheckAnswer check = CheckAnswer.to(file);
 
         assertThat(inWindow.required()).isNotEmpty().allSatisfy(cell -> assertReplays(cell, design, facts));
@@ -98,7 +99,7 @@ class OneVerdictLawTest {
     /// `simulate` and What-if show the downtime of each trial, and their worst verdict is that of the cell.
     private static void assertReplays(GoalCell cell, Design design, Facts facts) {
         WhatIf whatIf = WhatIf.of(facts);
-        StepGoals goals = CHECKER.stepGoals(design, whatIf);
+        StepGoals goals = DesignCheck.of(CHECKER, design, whatIf.facts()).verdicts().ofSteps(whatIf);
         List<GoalVerdict> verdicts = new ArrayList<>();
         for (GoalTrial trial : cell.trials()) {
             List<Outcome> steps = trial.outcomes(whatIf);

@@ -135,7 +135,7 @@ class MatrixLawTest {
     }
 
     private static GoalMatrix matrix(Design design) {
-        return GoalSearch.of(Facts.of(design.topology())).all(design, LocalDate.EPOCH);
+        return GoalSearch.of(Facts.of(design.topology())).including(design, LocalDate.EPOCH, FailureKind.SINGLE);
     }
 
     private static int check(Design before, GoalMatrix old, Design after, GoalMatrix now, int seed) {

@@ -61,12 +61,12 @@ class AcceptedFindingsLawTest {
 
     private static void assertNothingBecomesMet(Design design) {
         Facts facts = Facts.of(design.topology());
-        CheckResult checked = CHECKER.check(design, facts);
-        GoalMatrix before = CHECKER.goals(design, facts, checked);
-        List<String> rules = CHECKER.withGoals(checked, design, facts, before).findings().stream().map(Finding::rule).distinct().toList();
+        GoalMatrix before = DesignCheck.of(CHECKER, design, facts).goals();
+        List<String> rules = DesignCheck.of(CHECKER, design, facts).assess(GoalScope.REQUIRED).result().findings().stream().map(
+                Finding::rule).distinct().toList();
 
         for (Settings settings : acceptances(rules)) {
-            GoalMatrix after = CHECKER.goals(design.withSettings(settings), facts);
+            GoalMatrix after = DesignCheck.of(CHECKER, design.withSettings(settings), facts).goals();
             for (GoalCell cell : after.required().stream().filter(each -> each.is(GoalVerdict.MET)).toList()) {
                 assertThat(before.cell(cell.service().name(), cell.kind()).orElseThrow().verdict())
                         .as("%s, %s before %s", cell.service().name(), cell.kind(), settings).contains(GoalVerdict.MET);

@@ -20,7 +20,7 @@ final class Checked {
     }
 
     static boolean allGoalsAre(GoalVerdict verdict, Design design) {
-        List<GoalCell> cells = CHECKER.goals(design, Facts.of(design.topology())).cells();
+        List<GoalCell> cells = DesignCheck.of(CHECKER, design).goals().cells();
         return !cells.isEmpty() && cells.stream().allMatch(cell -> cell.is(verdict));
     }
 }

@@ -33,7 +33,7 @@ class GoalImpactTest {
 
     private static GoalMatrix matrix(String text) {
         Design design = GoalCases.parsed(text);
-        return CHECKER.goals(design, Facts.of(design.topology()));
+        return DesignCheck.of(CHECKER, design).goals();
     }
 
     private static List<String> verdicts(String text) {
@@ -47,7 +47,8 @@ class GoalImpactTest {
     private static List<GoalVerdict> simulated(String text, String event) throws UnclearEventException {
         Design design = GoalCases.parsed(text);
         WhatIf whatIf = WhatIf.of(Facts.of(design.topology()));
-        return CHECKER.stepGoals(design, whatIf).results(List.of(), whatIf.play(whatIf.words().instants(List.of(List.of(event)))).getLast())
+        return DesignCheck.of(CHECKER, design, whatIf.facts()).verdicts().ofSteps(whatIf).results(List.of(), whatIf.play(whatIf.words()
+                .instants(List.of(List.of(event)))).getLast())
                 .stream().map(StepGoals.Result::verdict).toList();
     }
 
@@ -133,7 +134,7 @@ class GoalImpactTest {
 
         assertThat(verdicts(text)).containsExactly("stock crash NOT_MET", "stock host NOT_MET");
         assertThat(simulated(text, "fail:host:fern1")).containsExactly(GoalVerdict.NOT_MET);
-        assertThat(CHECKER.withGoals(CHECKER.check(design, facts), design, facts, CHECKER.goals(design, facts)).findings())
+        assertThat(DesignCheck.of(CHECKER, design, facts).assess(GoalScope.REQUIRED).result().findings())
                 .filteredOn(finding -> finding.rule().equals("GOAL-01")).singleElement()
                 .satisfies(miss -> assertThat(miss.counterexample().orElseThrow().toString()).contains("RES-21"));
     }

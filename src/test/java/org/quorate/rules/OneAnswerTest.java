@@ -25,8 +25,7 @@ class OneAnswerTest {
     private static Finding finding(Design design, String rule) {
         Checker checker = Advise.CHECKER;
         Facts facts = Facts.of(design.topology());
-        CheckResult ofRules = checker.check(design, facts);
-        return checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules)).findings().stream()
+        return DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result().findings().stream()
                 .filter(each -> each.rule().equals(rule)).findFirst().orElseThrow();
     }
 

@@ -46,7 +46,7 @@ class PathVerdictsTest {
         Design design = design("plain-vm-one-cable");
         Facts facts = Facts.of(design.topology());
         Checker checker = new Checker(Rules.standard());
-        CheckResult result = checker.withGoals(checker.check(design, facts), design, facts, checker.goals(design, facts));
+        CheckResult result = DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result();
 
         assertThat(result.findings()).filteredOn(each -> each.rule().equals("GOAL-01")).flatMap(each -> each.caseId().stream().toList())
                 .containsExactly("network", "port");

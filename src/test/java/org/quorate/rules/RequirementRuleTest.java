@@ -117,8 +117,7 @@ class RequirementRuleTest {
 
     private List<Finding> missedGoals(Design design) {
         Facts facts = Facts.of(design.topology());
-        CheckResult ofRules = checker.check(design, facts);
-        CheckResult all = checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules));
+        CheckResult all = DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result();
         return all.findings().stream().filter(each -> each.counterexample().isPresent()).toList();
     }
 }

@@ -8,11 +8,11 @@ import static org.quorate.rules.Checked.findings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 
 class UncoveredFailuresTest {
@@ -78,14 +78,16 @@ class UncoveredFailuresTest {
     @Test
     void itMakesNoOtherVerdictUnknown() {
         Design design = design(RACKS);
-        Facts facts = Facts.of(design.topology());
-        Checker checker = new Checker(Rules.standard());
         Finding doubt = new Finding("FEN-66", Severity.ERROR, "", List.of(), List.of(), List.of());
-        CheckResult covered = new CheckResult(List.of(doubt), List.of(), List.of());
-        CheckResult uncovered = new CheckResult(List.of(doubt.with(Trait.NO_GOAL)), List.of(), List.of());
 
         assertThat(allGoalsAre(GoalVerdict.MET, design)).isTrue();
-        assertThat(checker.goals(design, facts, covered).cells()).anyMatch(cell -> cell.is(GoalVerdict.UNKNOWN));
-        assertThat(checker.goals(design, facts, uncovered).cells()).noneMatch(cell -> cell.is(GoalVerdict.UNKNOWN));
+        assertThat(cellsWith(doubt, design)).anyMatch(cell -> cell.is(GoalVerdict.UNKNOWN));
+        assertThat(cellsWith(doubt.with(Trait.NO_GOAL), design)).noneMatch(cell -> cell.is(GoalVerdict.UNKNOWN));
+    }
+
+    private static List<GoalCell> cellsWith(Finding doubt, Design design) {
+        DesignCheck check = DesignCheck.of(new Checker(Rules.standard()), design);
+        List<GoalDoubts.Known> known = GoalDoubts.Known.in(new CheckResult(List.of(doubt), List.of(), List.of()));
+        return new GoalDoubts(check.facts(), known, List.of()).apply(check.goals(), check.verdicts().search(), _ -> check.goals()).cells();
     }
 }

@@ -19,8 +19,11 @@ import org.quorate.designfile.FailureText;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.Assessment;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -57,9 +60,6 @@ public final class GoalTask {
     /// An exhaustive search applies to one version of the design.
     private enum Search {
         LIMITED, FINISHING, FINISHED
-    }
-
-    private record Checked(GoalMatrix matrix, CheckResult findings) {
     }
 
     /// The matrix for the view.
@@ -107,7 +107,7 @@ public final class GoalTask {
         return required;
     }
 
-    /// Returns the same once it is the result of [Checker#goals].
+    /// Returns the same once it is the result of [DesignCheck#goals()].
     public Optional<GoalMatrix> explained() {
         return required.filter(GoalMatrix::isExplained);
     }
@@ -151,7 +151,7 @@ public final class GoalTask {
     public Supplier<GoalOverview> allKinds() {
         Meaning meaning = session.meaning();
         List<FailureKind> kinds = shownKinds;
-        return () -> GoalOverview.of(checker(meaning.design()).goalsIncluding(meaning.design(), meaning.facts(), kinds), meaning.facts());
+        return () -> overview(checkOf(checker(meaning.design()), meaning), kinds);
     }
 
     public boolean includesRestarts() {
@@ -193,9 +193,9 @@ public final class GoalTask {
         List<FailureKind> kinds = shownKinds;
         search = Search.FINISHING;
         start(() -> {
-            Checker checker = checkers.apply(meaning.design()).exhaustive();
-            GoalOverview all = GoalOverview.of(checker.goalsIncluding(meaning.design(), meaning.facts(), kinds), meaning.facts());
-            return Map.entry(checkRequired(checker, meaning, others), all);
+            DesignCheck exhaustive = checkOf(checkers.apply(meaning.design()).exhaustive(), meaning).reporting(others);
+            GoalOverview all = overview(exhaustive, kinds);
+            return Map.entry(visiblePart(exhaustive.assess(GoalScope.REQUIRED)), all);
         }, finished -> {
             search = Search.FINISHED;
             result = Optional.of(new Result(finished.getValue(), true));
@@ -241,12 +241,12 @@ public final class GoalTask {
             CheckResult others = findingsOfRules();
             if (lacksVerdicts) {
                 ofRules = Optional.of(others);
-                start(() -> checkVerdicts(checkers.apply(meaning.design()), meaning, others), this::publish);
+                assess(meaning, others, GoalScope.VERDICTS);
             } else if (isShown && required.filter(this::lacksOverview).isPresent()) {
                 GoalMatrix matrix = required.orElseThrow();
                 start(() -> GoalOverview.of(matrix, meaning.facts()), this::showRequired);
             } else if (isPending()) {
-                start(() -> checkRequired(checkers.apply(meaning.design()), meaning, others), this::publish);
+                assess(meaning, others, GoalScope.REQUIRED);
             } else if (isShown && result.filter(Result::hasAllKinds).isEmpty()) {
                 searchRemainingKinds();
             }
@@ -275,22 +275,26 @@ public final class GoalTask {
         }
     }
 
-    private Checked checkVerdicts(Checker checker, Meaning meaning, CheckResult others) {
-        return withFindings(checker.verdicts(meaning.design(), meaning.facts(), others), checker, meaning, others);
+    private static DesignCheck checkOf(Checker checker, Meaning meaning) {
+        return DesignCheck.of(checker, meaning.design(), meaning.facts());
     }
 
-    private Checked checkRequired(Checker checker, Meaning meaning, CheckResult others) {
-        return withFindings(checker.goals(meaning.design(), meaning.facts(), others), checker, meaning, others);
+    private static GoalOverview overview(DesignCheck check, List<FailureKind> kinds) {
+        return GoalOverview.of(check.verdicts().including(kinds), check.facts());
     }
 
-    private Checked withFindings(GoalMatrix matrix, Checker checker, Meaning meaning, CheckResult others) {
-        return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
+    private void assess(Meaning meaning, CheckResult others, GoalScope scope) {
+        start(() -> visiblePart(checkOf(checkers.apply(meaning.design()), meaning).reporting(others).assess(scope)), this::publish);
     }
 
-    private void publish(Checked checked) {
-        required = Optional.of(checked.matrix());
-        pending = PendingFindings.of(checked.findings());
-        amend(checked.findings());
+    private Assessment visiblePart(Assessment whole) {
+        return new Assessment(whole.check(), whole.goals(), visible.apply(whole.result()));
+    }
+
+    private void publish(Assessment checked) {
+        required = Optional.of(checked.goals());
+        pending = PendingFindings.of(checked.result());
+        amend(checked.result());
     }
 
     private void amend(CheckResult findings) {

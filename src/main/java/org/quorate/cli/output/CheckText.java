@@ -9,7 +9,6 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.OutsideTask;
 import org.quorate.rules.Cause;
-import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -219,7 +218,7 @@ public final class CheckText {
         if (automatic == 0 || fixCommand.isEmpty()) {
             out.line(counts);
         } else {
-            String bound = FixForecast.applies(design.design(), design.result()) ? "" : "up to ";
+            String bound = design.assessment().check().canTryFixes() ? "" : "up to ";
             out.unwrapped("%s Apply %s%s: ".formatted(counts, bound, Count.of(automatic, "automatic fix", "automatic fixes")), Style.BOLD,
                     fixCommand.get(), "");
         }

@@ -26,9 +26,6 @@ public interface CheckedDesign {
     /// Returns the required verdicts as `check` shows them: unknown where a finding casts doubt on the simulation.
     GoalMatrix goals();
 
-    /// The same without the effect of findings.
-    GoalMatrix simulatedGoals();
-
     /// Returns cells with the same misses as [#goals], in less time. Their verdicts and conditions do not count.
     GoalMatrix misses();
 

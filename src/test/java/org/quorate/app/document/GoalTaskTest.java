@@ -25,6 +25,7 @@ import org.quorate.model.ServiceGoal;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -77,7 +78,7 @@ class GoalTaskTest {
         GoalTask.Result early = task.result().orElseThrow();
         assertThat(early.isExplained()).isFalse();
         jobs.pop().run();
-        assertThat(task.explained()).contains(checker.goals(session.design(), session.facts()));
+        assertThat(task.explained()).contains(DesignCheck.of(checker, session.design(), session.facts()).goals());
         assertThat(task.header()).anyMatch(line -> line.contains("qnetd is in neither east nor west"));
         assertThat(task.result()).containsSame(early);
         jobs.pop().run();

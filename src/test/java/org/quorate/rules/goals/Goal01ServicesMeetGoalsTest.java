@@ -19,6 +19,8 @@ import org.quorate.model.Design;
 import org.quorate.model.Settings;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
 
@@ -30,7 +32,8 @@ class Goal01ServicesMeetGoalsTest {
     private static CheckResult check(Design design, LocalDate today) {
         Checker checker = new Checker(Rules.standard(), Map.of(), () -> today);
         Facts facts = Facts.of(design.topology());
-        return checker.withGoals(new CheckResult(List.of(), List.of(), List.of()), design, facts, checker.goals(design, facts));
+        return DesignCheck.of(checker, design, facts).reporting(new CheckResult(List.of(), List.of(), List.of())).assess(GoalScope.REQUIRED)
+                .result();
     }
 
     @Test

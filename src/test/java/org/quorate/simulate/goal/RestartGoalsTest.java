@@ -303,7 +303,8 @@ public class RestartGoalsTest {
     void theFailoverIntentionRequiresNeitherKind() {
         Design design = Designs.cluster().hosts(3).fenceEach().resource("web").failOver(1).design();
 
-        assertThat(search(design).all(design, TODAY).columns()).extracting(GoalColumn::kind).isEqualTo(FailureKind.SINGLE);
+        assertThat(search(design).including(design, TODAY, FailureKind.SINGLE).columns()).extracting(GoalColumn::kind).isEqualTo(
+                FailureKind.SINGLE);
         assertThat(search(design).including(design, TODAY, FailureKind.RESTARTS).required()).extracting(GoalCell::kind)
                 .doesNotContainAnyElementsOf(FailureKind.RESTARTS);
         assertThat(StepGoalsTest.lines(design, "cold-start")).isEmpty();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
-import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.DesignCheck;
 
 /// A service prefers one guest node, whose disks are on one array. Pacemaker can start it in another guest, which may lack its software.
 class StrayServiceTest {
@@ -18,7 +18,7 @@ class StrayServiceTest {
     private static GoalCell rack(String placeOfArray) throws Exception {
         String text = Files.readString(Path.of("src/test/resources/conditions/preferred-guest.yaml"));
         Design design = DesignText.parse("design.yaml", text.replace("name: san-1,", "name: san-1," + placeOfArray)).design();
-        return Advise.CHECKER.goalsIncluding(design, Facts.of(design.topology()), List.of(FailureKind.RACK)).cell("cad", FailureKind.RACK)
+        return DesignCheck.of(Advise.CHECKER, design).verdicts().including(List.of(FailureKind.RACK)).cell("cad", FailureKind.RACK)
                 .orElseThrow();
     }
 

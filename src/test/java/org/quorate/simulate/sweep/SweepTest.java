@@ -108,7 +108,7 @@ class SweepTest {
     void aSweepAndTheGoalsShareOneResultForEachFailure() {
         Design design = three().design();
         Facts facts = Facts.of(design.topology());
-        GoalTrial trial = GoalSearch.of(facts).all(design, LocalDate.EPOCH).cell("web", FailureKind.CRASH).orElseThrow().worst().orElseThrow();
+        GoalTrial trial = GoalSearch.of(facts).including(design, LocalDate.EPOCH, FailureKind.SINGLE).cell("web", FailureKind.CRASH).orElseThrow().worst().orElseThrow();
 
         assertThat(Sweep.of(facts, WhatIf.of(facts), false).run(1, (_, _) -> { }, () -> false).failures())
                 .filteredOn(SweepResult.Failure::isCrash).singleElement().extracting(crash -> crash.effects().get("web"))

@@ -25,6 +25,8 @@ import org.quorate.diff.KnownFacts;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.whatif.Predictions;
 
@@ -109,7 +111,7 @@ class WorkCountsTest {
     private static CountedWork workOfPlan() {
         Design design = WeakDesigns.requiring(WeakDesigns.read("san-one-switch"), FailureKind.NETWORK, FailureKind.STORAGE);
         Facts facts = Facts.of(design.topology());
-        Advise.CHECKER.goals(design, facts, Advise.CHECKER.check(design, facts));
+        DesignCheck.of(Advise.CHECKER, design, facts).assess(GoalScope.REQUIRED);
         return CountedWork.of(() -> new Advisor(Advise.CHECKER, design, facts).forGoals().worded());
     }
 
@@ -131,7 +133,7 @@ class WorkCountsTest {
         Design edited = DesignText.parse("", withOtherStickiness(text)).design();
         Facts onScreen = Facts.of(edited.topology());
         Predictions.keepFor(onScreen, List.of());
-        Advise.CHECKER.goals(edited, onScreen, Advise.CHECKER.check(edited, onScreen));
+        DesignCheck.of(Advise.CHECKER, edited, onScreen).assess(GoalScope.REQUIRED);
         return CountedWork.of(() -> {
             Comparison comparison = Comparison.of(saved, edited, Optional.empty(), Advise.CHECKER, new KnownFacts(List.of(onScreen)));
             comparison.reasons(() -> false);

@@ -122,11 +122,6 @@ public final class GoalSearch {
         return matrix(design, today, kinds, Depth.OUTLINE);
     }
 
-    /// Returns all kinds of single failure, and the others that are required.
-    public GoalMatrix all(Design design, LocalDate today) {
-        return including(design, today, FailureKind.SINGLE);
-    }
-
     /// Returns some kinds, and those that a goal or an intention needs.
     public GoalMatrix including(Design design, LocalDate today, List<FailureKind> kinds) {
         return matrix(design, today, Stream.concat(kinds.stream(), new Requirements(facts, design).kinds().stream()).toList());

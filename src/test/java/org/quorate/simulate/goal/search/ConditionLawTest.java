@@ -33,6 +33,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
@@ -163,7 +164,8 @@ class ConditionLawTest {
         Facts facts = Facts.of(topology);
         GoalMatrix simulated = GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, kinds);
         // The rules take longer than the search, and never make a verdict better.
-        return simulated.cells().stream().anyMatch(cell -> cell.is(GoalVerdict.MET)) ? CHECKER.goals(design, facts) : simulated;
+        return simulated.cells().stream().anyMatch(cell -> cell.is(GoalVerdict.MET)) ? DesignCheck.of(CHECKER, design, facts).goals()
+                : simulated;
     }
 
     private static boolean isExempt(String deletion, FailureKind kind) {

@@ -14,8 +14,9 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
-import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -26,7 +27,6 @@ import org.quorate.simulate.work.CountedWork;
 class EarlyVerdictsTest {
 
     private static final Checker CHECKER = new Checker(Rules.standard());
-    private static final CheckResult NO_FINDINGS = new CheckResult(List.of(), List.of(), List.of());
 
     private final Design twoRooms = read("conditions/two-rooms");
 
@@ -55,11 +55,14 @@ class EarlyVerdictsTest {
     @Test
     void theExplanationMakesOnlyThePredictionsThatTheVerdictsLeftOut() {
         Design design = withHardwareGoal("array-without-place");
-        Facts facts = Facts.of(design.topology());
+        DesignCheck inStages = DesignCheck.of(CHECKER, design);
+        DesignCheck other = DesignCheck.of(CHECKER, design);
+        inStages.ofRules();
+        other.ofRules();
 
-        long verdicts = CountedWork.of(() -> CHECKER.verdicts(design, facts, NO_FINDINGS)).predictions();
-        long explanation = CountedWork.of(() -> CHECKER.goals(design, facts, NO_FINDINGS)).predictions();
-        long atOnce = CountedWork.of(() -> CHECKER.goals(design, Facts.of(design.topology()), NO_FINDINGS)).predictions();
+        long verdicts = CountedWork.of(() -> inStages.goals(GoalScope.VERDICTS)).predictions();
+        long explanation = CountedWork.of(() -> inStages.goals(GoalScope.REQUIRED)).predictions();
+        long atOnce = CountedWork.of(() -> other.goals(GoalScope.REQUIRED)).predictions();
 
         assertThat(explanation).isPositive().isEqualTo(atOnce - verdicts);
     }
@@ -69,10 +72,9 @@ class EarlyVerdictsTest {
     void anOutlineHasTheVerdictsAndTrialsOfAllKinds(String name) {
         Design design = withHardwareGoal(name);
         Facts facts = Facts.of(design.topology());
-        CheckResult checked = CHECKER.check(design, facts);
 
-        GoalMatrix outline = CHECKER.outline(design, facts, checked, FailureKind.SINGLE);
-        GoalMatrix whole = CHECKER.allGoals(design, facts, checked);
+        GoalMatrix outline = DesignCheck.of(CHECKER, design, facts).goals(GoalScope.OUTLINE);
+        GoalMatrix whole = DesignCheck.of(CHECKER, design, facts).goals(GoalScope.ALL);
 
         assertThat(outline.isExplained()).isFalse();
         assertThat(outline.headline()).isEqualTo(whole.headline());
@@ -85,9 +87,8 @@ class EarlyVerdictsTest {
 
     /// Returns the early matrix.
     private static GoalMatrix checkVerdicts(Design design, Facts facts) {
-        CheckResult checked = CHECKER.check(design, facts);
-        GoalMatrix early = CHECKER.verdicts(design, facts, checked);
-        GoalMatrix explained = CHECKER.goals(design, facts, checked);
+        GoalMatrix early = DesignCheck.of(CHECKER, design, facts).goals(GoalScope.VERDICTS);
+        GoalMatrix explained = DesignCheck.of(CHECKER, design, facts).goals();
 
         assertThat(explained.isExplained()).isTrue();
         assertThat(verdicts(early)).isEqualTo(verdicts(explained));
@@ -101,7 +102,7 @@ class EarlyVerdictsTest {
     }
 
     private static List<Assumption> conditions(Design design, Facts facts) {
-        return CHECKER.goals(design, facts).assumptions().stream().filter(Assumption::isCondition).toList();
+        return DesignCheck.of(CHECKER, design, facts).goals().assumptions().stream().filter(Assumption::isCondition).toList();
     }
 
     private static Design accepting(Design design, List<Assumption> conditions) {

@@ -17,6 +17,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
@@ -66,7 +67,7 @@ class OverloadsTest {
 
     private static List<GoalCell> cells(String text) {
         Design design = read(text);
-        return CHECKER.goalsIncluding(design, Facts.of(design.topology()), List.of(HOST)).required();
+        return DesignCheck.of(CHECKER, design).verdicts().including(List.of(HOST)).required();
     }
 
     private static List<Integer> alike(int count, int size, Integer... more) {

@@ -17,6 +17,7 @@ import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.ClusterRows;
@@ -44,7 +45,7 @@ class TwoBuildingsTest {
 
     private static GoalMatrix matrix(Design design) {
         Facts facts = Facts.of(design.topology());
-        return CHECKER.goalsIncluding(design, facts, List.of(RACK, SITE));
+        return DesignCheck.of(CHECKER, design, facts).verdicts().including(List.of(RACK, SITE));
     }
 
     private static GoalCell cell(Design design, FailureKind kind) {

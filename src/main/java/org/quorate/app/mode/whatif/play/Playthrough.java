@@ -19,6 +19,7 @@ import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.Design;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.search.StepGoals;
@@ -266,7 +267,7 @@ public final class Playthrough {
         List<List<Event>> asked = instants;
         DesignEngine answering = engine();
         Design design = session.design();
-        plays.run(() -> Played.of(answering.get(), checkers.apply(design).stepGoals(design, answering.get()), asked), played -> {
+        plays.run(() -> Played.of(checkers.apply(design), design, answering.get(), asked), played -> {
             outcomes = List.copyOf(played.outcomes());
             condition = Optional.of(played.after());
             gaps = played.gaps();
@@ -284,7 +285,8 @@ public final class Playthrough {
     private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries,
                           List<List<CutFlow>> cutFlows) {
 
-        static Played of(WhatIf engine, StepGoals goals, List<List<Event>> instants) {
+        static Played of(Checker checker, Design design, WhatIf engine, List<List<Event>> instants) {
+            StepGoals goals = DesignCheck.of(checker, design, engine.facts()).verdicts().ofSteps(engine);
             List<Outcome> outcomes = engine.play(instants);
             return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
                     IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, goals, outcomes.subList(0, i), outcomes.get(i))).toList(),
