@@ -9,10 +9,10 @@ import org.quorate.simulate.comparison.Harm;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.cause.StepCauses;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Something that is wrong after the last of some steps.

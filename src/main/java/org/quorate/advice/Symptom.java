@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.goal.cause.CauseChain;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// One thing that goes wrong in a simulation, and that can be simulated again in a changed design.
 sealed interface Symptom permits GoalSymptom, StepSymptom {

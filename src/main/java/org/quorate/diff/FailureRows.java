@@ -14,7 +14,7 @@ import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;

@@ -10,7 +10,6 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -69,8 +68,8 @@ final class PlayedScenario {
     }
 
     private boolean isIdle(String resource) {
-        return impact.results().stream().filter(result -> result.state() == ServiceResult.State.IDLE)
-                .anyMatch(result -> result.name().equals(resource) || result.unit().members().contains(resource));
+        return impact.results().units().stream().filter(impact.results()::isIdle)
+                .anyMatch(unit -> unit.name().equals(resource) || unit.members().contains(resource));
     }
 
     private Optional<String> lostQuorum() {

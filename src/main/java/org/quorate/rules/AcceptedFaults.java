@@ -17,9 +17,9 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.goal.search.StepGoals;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// Accepts the misses that only [known faults][KnownFaults] with accepted findings cause. It simulates again without those faults.
 final class AcceptedFaults {

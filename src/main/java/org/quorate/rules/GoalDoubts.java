@@ -32,9 +32,9 @@ import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Overloads;
 import org.quorate.simulate.goal.search.StepGoals;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// Corrects the simulated verdicts by the findings, as their [GoalImpact] specifies. A service that never works, or is proved not to
 /// fit, misses its goal. A doubt makes the verdicts that it can affect unknown while its finding is open, and accepted otherwise.

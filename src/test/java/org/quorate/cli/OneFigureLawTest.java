@@ -42,7 +42,8 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.Workloads;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ImpactStage;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.Services;
 
 /// For the same start state and failure, a figure has one value in every output.
 class OneFigureLawTest {
@@ -79,7 +80,7 @@ class OneFigureLawTest {
             for (List<Part> failed : List.of(List.of(part), List.of(part, parts.get(random.nextInt(parts.size()))))) {
                 Outcome outcome = whatIf.next(whatIf.running(), failed.stream().<Event>map(Event.Fail::new).toList());
                 assertThat(trials.result(outcome.events()).lost()).as("%s", failed)
-                        .isEqualTo(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name)
+                        .isEqualTo(ImpactStage.after(whatIf, outcome).units(ServiceEffect::isDown).stream().map(Services.Unit::name)
                                 .toList());
             }
         }

@@ -9,7 +9,6 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 
 class WaitingClientsTest {
 
@@ -54,6 +53,6 @@ class WaitingClientsTest {
         Design design = DesignText.parse("design", text).design();
         ServiceImpact impact = ServiceImpact.of(Play.engine(design), Play.on(design).then("kvm3", "kvm3/bmc"));
         assertThat(impact.hanging()).contains("vm-fs", "vm-guest1", "vm-guest2", "httpd");
-        assertThat(impact.services(ServiceResult.State.UNAFFECTED)).isEmpty();
+        assertThat(impact.unaffected()).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 class GoalChangesTest {
 

@@ -44,8 +44,8 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.search.Fleets;
 import org.quorate.simulate.goal.search.GoalSearch;
-import org.quorate.simulate.sweep.ServiceEffect;
-import org.quorate.simulate.sweep.ServiceEffect.State;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect.State;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Whatever gets worse in the matrix is worse in a comparison, with or without goals.

@@ -31,7 +31,6 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
@@ -125,7 +124,8 @@ class TwoRoomsFindingsTest {
                 findings(design, "DOM-12").stream().map(finding -> finding.fixes().getFirst().edit()).reduce(Edit::then).orElseThrow()
                         .apply(design);
         assertThat(findings(linked, "DOM-12")).isEmpty();
-        assertThat(impact(linked, "san-1").down()).flatExtracting(ServiceResult::down).contains("filesystem1", "filesystem4", "vm1");
+        ServiceImpact withoutStorage = impact(linked, "san-1");
+        assertThat(withoutStorage.down()).flatMap(withoutStorage.results()::downMembers).contains("filesystem1", "filesystem4", "vm1");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Phrase;
@@ -43,7 +43,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
 
     private void resources() {
         TextTable table = new TextTable("RESOURCE", "BEFORE", "AFTER", "DOWNTIME", "WORST CASE", "REASON");
-        Set<String> down = impact.results().stream().flatMap(each -> each.down().stream()).collect(Collectors.toSet());
+        Set<String> down = impact.results().units().stream().map(impact.results()::downMembers).flatMap(List::stream)
+                .collect(Collectors.toSet());
         Map<String, String> unavailable = Unavailable.reasons(outcome.unavailable());
         Predicate<Fate> isOutage = fate -> unavailable.containsKey(fate.instance())
                 || (fate.to().isEmpty() && (down.contains(fate.resource()) || isStoppedAlone(fate)));
@@ -62,8 +63,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
             Folds.others(similar, "resource", Fate::label).ifPresent(table::more);
         }
         table.print(out);
-        List<String> unaffected = impact.services(ServiceResult.State.UNAFFECTED).stream().filter(each -> each.unit().isService())
-                .map(ServiceResult::name).toList();
+        List<String> unaffected = impact.unaffected().stream().filter(Services.Unit::isService).map(Services.Unit::name).toList();
         if (!changes.isEmpty() && !unaffected.isEmpty()) {
             out.field("Unaffected services: ", out.names(unaffected));
         }

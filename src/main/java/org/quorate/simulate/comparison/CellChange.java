@@ -12,7 +12,7 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// The results for one service and one kind of failure in two designs.

@@ -11,7 +11,7 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ImpactStage;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -43,14 +43,9 @@ public record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost, S
     public static Harm of(WhatIf whatIf, Outcome outcome) {
         Harm harm = new Harm(!outcome.isQuorate(), new TreeSet<>(outcome.isQuorate() ? outcome.after().stuck() : Set.of()),
                 new LinkedHashSet<>(), new HashSet<>());
-        for (ServiceResult result : ImpactStage.after(whatIf, outcome)) {
-            if (result.isDown()) {
-                harm.lost.add(result.name());
-            }
-            if (result.state() == ServiceResult.State.UNAVAILABLE || result.state() == ServiceResult.State.HANGING) {
-                harm.running.add(result.name());
-            }
-        }
+        ImpactStage results = ImpactStage.after(whatIf, outcome);
+        results.units(ServiceEffect::isDown).forEach(unit -> harm.lost.add(unit.name()));
+        results.units(ServiceEffect::isUnavailable).forEach(unit -> harm.running.add(unit.name()));
         return harm;
     }
 

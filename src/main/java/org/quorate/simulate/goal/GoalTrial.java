@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// A failure that was simulated for a service.
 ///

@@ -3,7 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.FailureKind;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Names;
 

@@ -13,12 +13,12 @@ import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.sweep.EffectReader;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -64,12 +64,13 @@ public final class ServiceEffects {
 
     /// Whether the administrator has stopped the whole service.
     public boolean isDisabled(GoalService service) {
-        return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> reader.isDisabled(first.name()));
+        return facts.resources().primitives(service.resource()).limit(1).anyMatch(DisabledResources.of(facts)::contains);
     }
 
     /// Returns the first disabled member of a group that runs in part.
     public Optional<String> disabledMember(GoalService service) {
-        return facts.resources().primitives(service.resource()).map(Primitive::name).filter(reader::isDisabled).findFirst()
+        return facts.resources().primitives(service.resource()).filter(DisabledResources.of(facts)::contains).map(Primitive::name)
+                .findFirst()
                 .filter(_ -> !isDisabled(service));
     }
 

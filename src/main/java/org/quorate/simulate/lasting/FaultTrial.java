@@ -18,8 +18,7 @@ import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.Warning;
@@ -94,10 +93,10 @@ final class FaultTrial {
     private Map<String, Effect> effects(Event.Crash crash, Outcome outcome) {
         String own = facts.resources().outermost(resource(crash)).name();
         Map<String, Effect> effects = new LinkedHashMap<>();
-        for (ServiceResult result : ServiceImpact.of(whatIf, outcome).results()) {
-            boolean isAffected = result.isDown() || result.state() == ServiceResult.State.INTERRUPTED;
-            if (isAffected && services.contains(result.name()) && !result.name().equals(own)) {
-                effects.put(result.name(), result.isDown() ? Effect.STOPPED : Effect.INTERRUPTED);
+        ImpactStage results = ImpactStage.after(whatIf, outcome);
+        for (Services.Unit unit : results.units(effect -> effect.isDown() || effect.isInterrupted())) {
+            if (services.contains(unit.name()) && !unit.name().equals(own)) {
+                effects.put(unit.name(), results.effect(unit).isDown() ? Effect.STOPPED : Effect.INTERRUPTED);
             }
         }
         return effects;

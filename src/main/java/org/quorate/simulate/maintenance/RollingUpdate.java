@@ -26,7 +26,8 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.impact.ImpactStage;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -187,10 +188,9 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
                 }
             }
         }
-        List<String> unusable = ImpactStage.after(whatIf, out).stream()
-                .filter(each -> each.state() == ServiceResult.State.HANGING || each.state() == ServiceResult.State.UNPROMOTED
-                        || each.state() == ServiceResult.State.UNAVAILABLE)
-                .map(ServiceResult::name).toList();
+        List<String> unusable = ImpactStage.after(whatIf, out)
+                .units(effect -> effect.isUnavailable() || effect.state() == ServiceEffect.State.UNPROMOTED).stream()
+                .map(Services.Unit::name).toList();
         return new Step(node, out, back, changed(out, devices), out.fates(Turn.PROMOTED).toList(),
                 stopped(whatIf, node, before, out).filter(fate -> !devices.contains(fate.resource())).toList(),
                 changed(back, devices), endsQuorum, unfenceable, unusable);

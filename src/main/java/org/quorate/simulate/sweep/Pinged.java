@@ -40,8 +40,9 @@ public record Pinged(String address, List<String> by, List<String> lost, Map<Str
 
     private static Pinged simulate(WhatIf whatIf, String address, List<String> by) {
         Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Reachability(new Unreachable(address, Optional.empty()), true)));
-        List<String> lost = ImpactStage.after(whatIf, outcome).stream().filter(each -> each.cause().isEmpty())
-                .flatMap(each -> each.down().stream()).toList();
+        ImpactStage results = ImpactStage.after(whatIf, outcome);
+        List<String> lost = results.units().stream().filter(unit -> results.cause(unit).isEmpty())
+                .flatMap(unit -> results.downMembers(unit).stream()).toList();
         return new Pinged(address, by, lost, Unavailable.reasons(outcome.unavailable()));
     }
 }

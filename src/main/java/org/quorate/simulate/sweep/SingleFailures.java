@@ -25,8 +25,8 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.Unavailable;
@@ -148,11 +148,11 @@ public final class SingleFailures {
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
         List<String> lost = new ArrayList<>();
         Map<String, String> unavailable = new LinkedHashMap<>();
-        for (ServiceResult result : impact.results()) {
-            result.cause().filter(cause -> !brokenAtStart.contains(cause))
-                    .ifPresent(cause -> unavailable.put(result.name(), cause.reason()));
-            if (result.isDown() && result.cause().isEmpty() && positions.containsKey(result.name())) {
-                lost.add(result.name());
+        for (Services.Unit unit : impact.results().units(ServiceEffect::isDown)) {
+            Optional<Unavailable> cause = impact.results().cause(unit);
+            cause.filter(each -> !brokenAtStart.contains(each)).ifPresent(each -> unavailable.put(unit.name(), each.reason()));
+            if (cause.isEmpty() && positions.containsKey(unit.name())) {
+                lost.add(unit.name());
             }
         }
         Map<String, ServiceEffect> effects = reader.of(outcome, impact.results());

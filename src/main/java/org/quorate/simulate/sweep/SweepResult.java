@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Ordered;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// What a sweep has found.
 ///

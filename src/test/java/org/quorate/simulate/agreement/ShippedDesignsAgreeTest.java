@@ -31,8 +31,9 @@ import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 
 /// After each node's standby and loss, both engines name the same interrupted, migrated and stopped services.
@@ -43,7 +44,7 @@ class ShippedDesignsAgreeTest {
         Path file = Path.of("src/test/resources/cases/scheduler/migrate-after-clone.crm");
         Design design = Importer.read(List.of(new NamedText(file.toString(), Files.readString(file))), false).design();
 
-        assertThat(states(WhatIf.of(Facts.of(design.topology())), "standby:ash")).containsEntry("vm-wiki", ServiceResult.State.MIGRATED);
+        assertThat(states(WhatIf.of(Facts.of(design.topology())), "standby:ash")).containsEntry("vm-wiki", "migrates");
         assertAgreement(design);
     }
 
@@ -106,14 +107,26 @@ class ShippedDesignsAgreeTest {
         return List.of("standby:" + name, node.kind() == Node.Kind.GUEST ? "vm:" + machine : name);
     }
 
-    private static Map<String, ServiceResult.State> states(WhatIf whatIf, String event) throws UnclearEventException {
+    private static Map<String, String> states(WhatIf whatIf, String event) throws UnclearEventException {
         Outcome outcome = whatIf.play(whatIf.words().instants(List.of(List.of(event)))).getLast();
-        Map<String, ServiceResult.State> states = new TreeMap<>();
-        for (ServiceResult result : ServiceImpact.of(whatIf, outcome).results()) {
-            if (result.state() != ServiceResult.State.UNAFFECTED) {
-                states.put(result.name(), result.state());
+        Map<String, String> states = new TreeMap<>();
+        ImpactStage results = ImpactStage.after(whatIf, outcome);
+        for (Services.Unit unit : results.units()) {
+            if (!results.isUnaffected(unit)) {
+                states.put(unit.name(), state(results, unit));
             }
         }
         return states;
+    }
+
+    private static String state(ImpactStage results, Services.Unit unit) {
+        ServiceEffect effect = results.effect(unit);
+        if (effect.isDown()) {
+            return effect.state().text(1) + results.cause(unit).map(cause -> ": " + cause.kind()).orElse("");
+        }
+        if (effect.isInterrupted()) {
+            return "is interrupted";
+        }
+        return results.migrates(unit) ? "migrates" : results.starts(unit) ? "starts" : results.isIdle(unit) ? "is idle" : "continues";
     }
 }

@@ -12,8 +12,8 @@ import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Action.Task;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.impact.ServiceResult;
-import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
@@ -36,7 +36,6 @@ final class PacemakerInvariants {
     private static final long NEVER = Long.MAX_VALUE;
     private static final Set<Turn> RESTARTS = Set.of(Turn.MOVED, Turn.RESTARTED);
     private static final Set<Turn> CHANGES = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.MIGRATED, Turn.LOST, Turn.BLOCKED, Turn.ENDED);
-    private static final Set<State> WITHOUT_OUTAGE = Set.of(State.UNAFFECTED, State.CONTINUED, State.MIGRATED, State.STARTED, State.IDLE);
 
     private final ConfiguredResources cib;
     private final Outcome outcome;
@@ -166,13 +165,14 @@ final class PacemakerInvariants {
         }
     }
 
-    void checkOutages(List<ServiceResult> services) {
-        for (ServiceResult service : services) {
-            for (String member : service.unit().members()) {
+    void checkOutages(ImpactStage results) {
+        for (Services.Unit service : results.units()) {
+            boolean hasOutage = results.effect(service).isDown() || results.effect(service).isInterrupted();
+            for (String member : service.members()) {
                 List<Fate> instances = outcome.fates().stream().filter(fate -> fate.from().isPresent() && isInstance(fate, member))
                         .toList();
                 boolean restarts = instances.size() == 1 && RESTARTS.contains(instances.getFirst().turn());
-                require(!restarts || !WITHOUT_OUTAGE.contains(service.state()), Invariant.OUTAGE, member + " restarts without an outage");
+                require(!restarts || hasOutage, Invariant.OUTAGE, member + " restarts without an outage");
             }
         }
     }

@@ -25,8 +25,9 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 
 /// The shortcuts of a sweep give the same results as a simulation of each failure. `-Dquorate.sweep.seeds=N` tries more designs.
 class EquivalentFailuresLawTest {
@@ -147,7 +148,7 @@ class EquivalentFailuresLawTest {
         FencingPlan plan = whatIf.plan(whatIf.running(), events);
         Outcome outcome = whatIf.next(whatIf.running(), events);
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        List<String> down = impact.results().stream().filter(ServiceResult::isDown).map(ServiceResult::name).toList();
+        List<String> down = impact.results().units(ServiceEffect::isDown).stream().map(Services.Unit::name).toList();
         RecoveryTimes times = RecoveryTimes.of(outcome, impact);
 
         if (plan.failures().condition().paths().failedMonitors().isEmpty()) {

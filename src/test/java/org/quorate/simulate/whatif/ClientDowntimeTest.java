@@ -11,8 +11,8 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 class ClientDowntimeTest {
@@ -76,8 +76,8 @@ class ClientDowntimeTest {
     /// Returns the seconds by which the downtime of the service `app` outlasts the cluster's recovery.
     private static long appBeyondRecovery(Design design, String event) {
         Outcome outcome = Play.on(design).then(event);
-        ServiceResult app = ImpactStage.after(Play.engine(design), outcome).stream().filter(each -> each.unit().name().equals("app"))
-                .findFirst().orElseThrow();
+        ImpactStage results = ImpactStage.after(Play.engine(design), outcome);
+        ServiceEffect app = results.effect(results.units().stream().filter(each -> each.name().equals("app")).findFirst().orElseThrow());
         return (app.downtime().orElseThrow().typical() - outcome.settled()) / 1000;
     }
 

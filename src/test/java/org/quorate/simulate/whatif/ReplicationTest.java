@@ -45,8 +45,9 @@ import org.quorate.simulate.schedule.StatusWriting;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.PendingRecovery;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -153,8 +154,8 @@ class ReplicationTest {
     @Test
     void aRunningAddressDoesNotHideAMissingPrimary() {
         Design design = Workloads.load("hana-scale-up");
-        assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2"))
-                .services(ServiceResult.State.UNPROMOTED)).flatExtracting(ServiceResult::down)
+        ImpactStage results = ImpactStage.after(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2"));
+        assertThat(results.units(effect -> effect.state() == ServiceEffect.State.UNPROMOTED)).flatMap(results::downMembers)
                 .containsExactly("hana");
     }
 

@@ -23,8 +23,9 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.reach.Unavailable;
@@ -94,7 +95,7 @@ class ResourcePathsTest {
         Outcome outcome = Play.on(san()).then("n1/port3");
         assertThat(Play.changes(outcome)).isEmpty();
         assertThat(unavailable(outcome)).containsExactly("data STORAGE", "app STORAGE");
-        assertThat(impact(san(), "n1/port3").down()).anyMatch(result -> result.unit().isService());
+        assertThat(impact(san(), "n1/port3").down()).anyMatch(Services.Unit::isService);
     }
 
     @Test
@@ -137,7 +138,8 @@ class ResourcePathsTest {
         Design design = design("nfs-server", SHOP, SHOP + "\n    - {clone: shops, of: shop}");
         assertThat(Play.on(design).then("n1/port3").unavailable()).extracting(Unavailable::node).containsExactly("n1", "n1");
         assertThat(impact(design, "n1/port3").down()).isEmpty();
-        assertThat(impact(design, "filer").down()).extracting(ServiceResult::state).containsExactly(ServiceResult.State.STOPPED);
+        ServiceImpact impact = impact(design, "filer");
+        assertThat(impact.down()).map(unit -> impact.results().effect(unit).state()).containsExactly(ServiceEffect.State.STOPS);
     }
 
     @Test
@@ -150,9 +152,9 @@ class ResourcePathsTest {
 
     @Test
     void aMountFollowsAServerInTheCluster() {
-        assertThat(impact(ownServer(), "host:n3").services(ServiceResult.State.INTERRUPTED)).extracting(ServiceResult::name)
+        assertThat(impact(ownServer(), "host:n3").interrupted()).extracting(Services.Unit::name)
                 .containsExactly("nfs-ip", "shop");
-        assertThat(impact(ownServer(), "nfs-ip").down()).extracting(ServiceResult::name).contains("shop");
+        assertThat(impact(ownServer(), "nfs-ip").down()).extracting(Services.Unit::name).contains("shop");
         assertThat(unavailable(Play.on(ownServer()).then("n3/port3"))).contains("app STORAGE");
     }
 
@@ -289,7 +291,7 @@ class ResourcePathsTest {
             for (SweepResult.Failure failure : Sweep.of(whatIf.facts(), whatIf, false).run(2, (_, _) -> {}, () -> false).failures()) {
                 Outcome outcome = whatIf.next(whatIf.running(), failure.events());
                 assertThat(failure.down()).as("%s", failure.failed()).containsExactlyInAnyOrderElementsOf(
-                        ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name).toList());
+                        ImpactStage.after(whatIf, outcome).units(ServiceEffect::isDown).stream().map(Services.Unit::name).toList());
             }
         }
     }

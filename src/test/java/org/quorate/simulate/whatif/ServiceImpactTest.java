@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 
 /// Tests the summary of an outcome by services.
 class ServiceImpactTest {
@@ -30,9 +30,9 @@ class ServiceImpactTest {
         ServiceImpact impact = after(web().resource("db").confine("db", "node1").resource("mail").confine("mail", "node2"), "host1");
 
         assertThat(impact.verdict(List.of())).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
-        assertThat(impact.services(ServiceResult.State.INTERRUPTED)).extracting(ServiceResult::name).as("without fence devices")
+        assertThat(impact.interrupted()).extracting(Services.Unit::name).as("without fence devices")
                 .containsExactly("web");
-        assertThat(impact.services(ServiceResult.State.UNAFFECTED)).extracting(ServiceResult::name).containsExactly("mail");
+        assertThat(impact.unaffected()).extracting(Services.Unit::name).containsExactly("mail");
         assertThat(impact.longest().orElseThrow().worstSeconds()).isGreaterThan(100);
     }
 
@@ -53,7 +53,7 @@ class ServiceImpactTest {
     void aServiceThatAnEarlierEventStoppedStillCounts() {
         ServiceImpact impact = after(web().resource("db").confine("db", "node2"), "standby:node2", "standby:node3");
 
-        assertThat(impact.down()).extracting(ServiceResult::name).containsExactly("db");
+        assertThat(impact.down()).extracting(Services.Unit::name).containsExactly("db");
         assertThat(impact.isRecovered()).isFalse();
     }
 
@@ -80,7 +80,7 @@ class ServiceImpactTest {
     void aGroupIsOneServiceThatNeedsAllMembers() {
         Designs shop = web().resource("a").resource("b").resource("c").group("shop", "web", "a", "b", "c");
         assertThat(after(shop, "host1").result()).isEqualTo("shop is down for about 29 s");
-        assertThat(after(shop, "c").down()).extracting(ServiceResult::name).containsExactly("shop");
+        assertThat(after(shop, "c").down()).extracting(Services.Unit::name).containsExactly("shop");
     }
 
     @Test
@@ -95,8 +95,8 @@ class ServiceImpactTest {
         Designs designs = web().resource("ping", "ocf:pacemaker:ping").resource("dlm", "ocf:pacemaker:controld").guest("vm", "guest1")
                 .location("ping", "node2", "100").location("dlm", "node2", "100").location("vm", "node2", "100");
         assertThat(after(designs, "host2").isHarmless()).isTrue();
-        assertThat(after(designs, "vm").down()).noneMatch(result -> result.unit().isService());
-        assertThat(after(designs, "vm").down()).extracting(ServiceResult::name).containsExactly("vm");
+        assertThat(after(designs, "vm").down()).noneMatch(Services.Unit::isService);
+        assertThat(after(designs, "vm").down()).extracting(Services.Unit::name).containsExactly("vm");
     }
 
     @Test

@@ -13,8 +13,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Replica;
 import org.quorate.model.Replica.Mode;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.state.Warning;
 
@@ -127,8 +126,8 @@ class WorkloadFailuresTest {
         Design design = Workloads.load("lustre-remotes");
         Outcome outcome = play(design, "mgmt1");
         assertThat(outcome.fenced()).map(FencingOutcome::node).containsExactly("mgmt1");
-        assertThat(ServiceImpact.of(Play.engine(design), outcome).results())
-                .allMatch(each -> each.state() == ServiceResult.State.UNAFFECTED);
+        ImpactStage results = ImpactStage.after(Play.engine(design), outcome);
+        assertThat(results.units()).allMatch(results::isUnaffected);
         assertThat(outcome.fates()).filteredOn(fate -> fate.from().equals(Optional.of("mgmt1"))).isNotEmpty()
                 .allMatch(fate -> fate.to().isPresent() && !fate.to().equals(fate.from()));
     }

@@ -41,8 +41,8 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.search.GoalSearch;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.text.Count;
 
 /// The side panel of the Goals view. It explains a cell and asks for its conditions, or lists the scenarios or the missing data.

@@ -28,13 +28,13 @@ import org.quorate.simulate.goal.search.MissingCapacity;
 import org.quorate.simulate.goal.search.Overloads;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.sweep.DataRisks;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ImpactStage;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -97,22 +97,25 @@ final class CauseTracer {
                     .map(time -> new SlowRecovery(facts, outcome, chain).of(service, time))
                     .orElseGet(() -> fewerInstances(service));
         }
-        ServiceResult result =
-                ImpactStage.after(whatIf, outcome).stream().filter(each -> each.name().equals(service.name())).findFirst().orElseThrow();
+        ImpactStage results = ImpactStage.after(whatIf, outcome);
+        Services.Unit unit = results.units().stream().filter(each -> each.name().equals(service.name())).findFirst().orElseThrow();
+        Optional<Unavailable> unavailable = results.cause(unit);
         if (trial.effect().state() == ServiceEffect.State.BROKEN) {
-            Optional<Unavailable> simulated = result.cause().filter(cause -> cause.kind() == Unavailable.Kind.FAULT);
+            Optional<Unavailable> simulated = unavailable.filter(cause -> cause.kind() == Unavailable.Kind.FAULT);
             return simulated.map(cause -> fault(needing(service, cause.origin()), "does not work", cause.reason()))
                     .orElseGet(() -> fault(service, "does not work", trial.effect().doubt().orElseThrow().replaceFirst("\\.$", "")));
         }
-        Optional<String> failed = result.cause().filter(cause -> cause.kind() == Unavailable.Kind.DEPENDENCY).map(Unavailable::origin);
+        Optional<String> failed = unavailable.filter(cause -> cause.kind() == Unavailable.Kind.DEPENDENCY).map(Unavailable::origin);
         if (failed.isPresent()) {
             return stopped(needing(service, facts.resources().outermost(resource(failed.get())).name()), failed.get());
         }
-        return switch (result.state()) {
-            case UNAVAILABLE -> withoutPath(needing(service, result.cause().map(Unavailable::origin).orElse(service.name())))
-                    .orElseGet(() -> waiting(service));
-            case HANGING, UNPROMOTED -> waiting(service);
-            default -> stopped(service, result.isDown() ? result.down().getFirst() : result.unit().members().getFirst());
+        if (unavailable.isPresent()) {
+            return withoutPath(needing(service, unavailable.get().origin())).orElseGet(() -> waiting(service));
+        }
+        return switch (results.effect(unit).state()) {
+            case HANGS, UNPROMOTED -> waiting(service);
+            case SERVES -> stopped(service, unit.members().getFirst());
+            default -> stopped(service, results.downMembers(unit).getFirst());
         };
     }
 

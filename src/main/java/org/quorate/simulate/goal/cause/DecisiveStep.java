@@ -6,9 +6,9 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.ServiceEffects;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// Chooses the step of a trial that explains its result: the failure, or the return that follows it.
 ///

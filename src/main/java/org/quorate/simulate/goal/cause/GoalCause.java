@@ -20,7 +20,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.search.GoalSearch;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;

@@ -6,11 +6,11 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ServiceEffects;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// A counterexample, simulated again up to the step that explains it.
 public record ReplayedMiss(ServiceEffect effect, List<Outcome> outcomes, CauseChain cause) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Names;
 

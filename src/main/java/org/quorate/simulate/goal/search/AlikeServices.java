@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Pools the trials of the services that [Shortcuts] cannot tell apart. A result of one of them is possible for each.

@@ -16,11 +16,11 @@ import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.text.Names;
 
 /// Checks whether the VMs fit on the nodes that Pacemaker chooses after the failures of one kind. That depends on names and

@@ -22,7 +22,7 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.SpareTime;
-import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// Compares the trials of one kind of failure with the requirements, and creates the cells.
 final class ColumnVerdicts {

@@ -34,8 +34,6 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.goal.ServiceEffects;
-import org.quorate.simulate.sweep.ServiceEffect;
-import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.ColdStartCaveats;
@@ -44,6 +42,8 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
+import org.quorate.simulate.whatif.impact.ServiceEffect.State;
 import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 

@@ -16,10 +16,10 @@ import org.quorate.analysis.Node;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Names;
 

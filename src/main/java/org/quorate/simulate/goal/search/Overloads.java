@@ -27,10 +27,10 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 
 /// Finds the services that Pacemaker recovers although they fit on no remaining node, or not on the one that it chooses. That happens
 /// without a placement strategy, where a prediction shows them as running. Safe for several threads.

@@ -13,10 +13,10 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.sweep.EquivalentFailures;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Reads the trials of the start state from [SingleFailures]. Safe for several threads.

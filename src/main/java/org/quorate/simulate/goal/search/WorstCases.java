@@ -29,11 +29,11 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Simulates each failure of a kind as if every missing fact had its worst answer. If a service then misses its goal, it finds the

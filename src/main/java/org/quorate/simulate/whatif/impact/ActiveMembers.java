@@ -1,8 +1,10 @@
 package org.quorate.simulate.whatif.impact;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.BundleReplica;
@@ -14,7 +16,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 public final class ActiveMembers {
 
     private final SchedulingProblem problem;
-    private final Set<String> running = new HashSet<>();
+    private final Map<String, Integer> running = new HashMap<>();
     private final Set<String> promoted = new HashSet<>();
 
     public ActiveMembers(SchedulingProblem problem) {
@@ -31,7 +33,7 @@ public final class ActiveMembers {
 
     public void add(String instance, boolean isPromoted) {
         String member = memberOf(instance);
-        running.add(member);
+        running.merge(member, 1, Integer::sum);
         if (isPromoted) {
             promoted.add(member);
         }
@@ -43,7 +45,12 @@ public final class ActiveMembers {
     }
 
     public boolean runs(String member) {
-        return running.contains(member);
+        return running.containsKey(member);
+    }
+
+    /// Returns the number of instances in which all enabled members run.
+    public int instances(Services.Unit unit) {
+        return unit.enabled().stream().mapToInt(member -> running.getOrDefault(member, 0)).min().orElse(0);
     }
 
     /// Returns the members that do not run, or are not promoted, although that is expected. The unit is up if there is none.

@@ -2,10 +2,13 @@ package org.quorate.simulate.whatif.impact;
 
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -14,7 +17,7 @@ import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ReplicaCaveats;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.impact.ServiceEffect.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.ClientNeeds;
@@ -23,23 +26,28 @@ import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
-/// Derives the result for each service from the changes of its instances.
+/// Derives the [ServiceEffect] on each service, guest VM and supporting resource from the changes of its instances.
 public final class ImpactStage {
 
     private static final Set<Turn> UNINTERRUPTED = Set.of(Turn.KEPT, Turn.MIGRATED, Turn.PROMOTED, Turn.DEMOTED);
+    private static final Set<Turn> RESTARTING = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.STARTED);
 
     private final Outcome outcome;
     private final ClientNeeds needs;
+    private final ActiveMembers usual;
     private final ActiveMembers expected;
     private final ActiveMembers active;
     private final Map<String, List<Fate>> byMember;
     private final Set<String> hanging;
     private final ActiveMembers serving;
     private final Map<String, Unavailable> unavailable;
+    private final List<Services.Unit> units;
+    private final Map<String, ServiceEffect> effects = new HashMap<>();
 
     private ImpactStage(Baseline baseline, Outcome outcome) {
         this.outcome = outcome;
         needs = ClientNeeds.of(baseline.facts());
+        usual = ActiveMembers.in(baseline.running());
         expected = ActiveMembers.in(baseline.running());
         active = new ActiveMembers(baseline.running().running().problem());
         serving = new ActiveMembers(baseline.running().running().problem());
@@ -57,34 +65,76 @@ public final class ImpactStage {
         }
         byMember = outcome.fates().stream().collect(Collectors.groupingBy(fate -> active.memberOf(fate.instance())));
         hanging = Set.copyOf(hanging(baseline.facts(), outcome));
+        units = Services.of(baseline.facts()).units();
+        units.forEach(unit -> effects.putIfAbsent(unit.name(), derive(unit)));
     }
 
     /// A service that an earlier event has stopped is still down.
-    public static List<ServiceResult> after(Baseline baseline, Outcome outcome) {
-        return Services.of(baseline.facts()).units().stream().map(new ImpactStage(baseline, outcome)::result).toList();
+    public static ImpactStage after(Baseline baseline, Outcome outcome) {
+        return new ImpactStage(baseline, outcome);
     }
 
-    private ServiceResult result(Services.Unit unit) {
+    /// Returns all in the order of the design.
+    public List<Services.Unit> units() {
+        return units;
+    }
+
+    public List<Services.Unit> units(Predicate<ServiceEffect> wanted) {
+        return units.stream().filter(unit -> wanted.test(effect(unit))).toList();
+    }
+
+    public ServiceEffect effect(Services.Unit unit) {
+        return Objects.requireNonNull(effects.get(unit.name()));
+    }
+
+    /// Returns the members that do not serve in the end.
+    public List<String> downMembers(Services.Unit unit) {
+        if (!effect(unit).isUnavailable()) {
+            return active.missing(unit, expected);
+        }
+        List<String> waiting = waiting(unit);
+        return waiting.isEmpty() ? serving.missing(unit, expected) : waiting;
+    }
+
+    /// Returns the cut path or the fault that makes a unit unavailable. A unit that waits for cluster storage or a replica has none.
+    public Optional<Unavailable> cause(Services.Unit unit) {
+        return effect(unit).isUnavailable() && waiting(unit).isEmpty() ? firstUnavailable(unit) : Optional.empty();
+    }
+
+    /// Whether all its instances continue where they are.
+    public boolean isUnaffected(Services.Unit unit) {
+        boolean allServe = unit.members().stream().flatMap(this::fates).map(Fate::instance).noneMatch(unavailable::containsKey);
+        return hasNoOutage(unit) && allServe && turns(unit.members()).equals(Set.of(Turn.KEPT));
+    }
+
+    /// Whether it runs neither before nor after the events, and is not expected to.
+    public boolean isIdle(Services.Unit unit) {
+        return hasNoOutage(unit) && turns(unit.members()).isEmpty();
+    }
+
+    /// Whether it migrates live, without an outage.
+    public boolean migrates(Services.Unit unit) {
+        return hasNoOutage(unit) && turns(unit.members()).contains(Turn.MIGRATED);
+    }
+
+    /// Whether a member starts that did not run before.
+    public boolean starts(Services.Unit unit) {
+        return hasNoOutage(unit) && !migrates(unit)
+                && unit.members().stream().anyMatch(member -> turns(List.of(member)).equals(Set.of(Turn.STARTED)));
+    }
+
+    private boolean hasNoOutage(Services.Unit unit) {
+        return !effect(unit).isDown() && !effect(unit).isInterrupted();
+    }
+
+    private ServiceEffect derive(Services.Unit unit) {
         List<String> missing = active.missing(unit, expected);
-        if (!missing.isEmpty()) {
-            return new ServiceResult(unit, stateOfMissing(missing), missing, Optional.empty());
+        if (missing.isEmpty() && isUntouched(unit)) {
+            return ServiceEffect.of(State.SERVES, serving.instances(unit));
         }
-        if (isUntouched(unit)) {
-            return new ServiceResult(unit, State.UNAFFECTED, List.of(), Optional.empty());
-        }
-        List<String> waiting = unit.members().stream().filter(hanging::contains).toList();
-        if (!waiting.isEmpty()) {
-            return new ServiceResult(unit, State.HANGING, waiting, Optional.empty());
-        }
-        List<String> cutOff = serving.missing(unit, expected);
-        if (!cutOff.isEmpty()) {
-            return new ServiceResult(unit, State.UNAVAILABLE, cutOff, Optional.empty(),
-                    fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
-        }
-        Optional<Downtime> downtime = unit.members().stream().filter(active::runs)
-                .flatMap(member -> Stream.concat(Stream.of(member), needs.serversOf(member).stream()))
-                .flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
-        return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
+        State state = missing.isEmpty() ? stateOfRunning(unit) : stateOfMissing(missing);
+        Optional<Downtime> downtime = state == State.SERVES ? downtime(unit) : Optional.empty();
+        return new ServiceEffect(state, downtime, serving.instances(unit), restarts(unit), false, Optional.empty());
     }
 
     /// Saves the other questions for most services of a large cluster.
@@ -106,22 +156,39 @@ public final class ImpactStage {
         if (members.stream().allMatch(active::runs)) {
             return State.UNPROMOTED;
         }
-        return turns(members).contains(Turn.BLOCKED) && !outcome.partitions().isEmpty() ? State.BLOCKED : State.STOPPED;
+        return turns(members).contains(Turn.BLOCKED) && !outcome.partitions().isEmpty() ? State.BLOCKED : State.STOPS;
     }
 
-    private State stateWithoutDowntime(Services.Unit unit) {
-        Set<Turn> turns = turns(unit.members());
-        if (turns.isEmpty()) {
-            return State.IDLE;
+    private State stateOfRunning(Services.Unit unit) {
+        if (!waiting(unit).isEmpty()) {
+            return State.HANGS;
         }
-        if (turns.contains(Turn.MIGRATED)) {
-            return State.MIGRATED;
+        return firstUnavailable(unit).map(cause -> switch (cause.kind()) {
+            case STORAGE, DEPENDENCY -> State.HANGS;
+            case UNREACHABLE -> State.UNREACHABLE;
+            case FAULT -> State.BROKEN;
+        }).orElse(State.SERVES);
+    }
+
+    private List<String> waiting(Services.Unit unit) {
+        return unit.members().stream().filter(hanging::contains).toList();
+    }
+
+    /// A member that runs but does not serve has an unavailable instance.
+    private Optional<Unavailable> firstUnavailable(Services.Unit unit) {
+        return serving.missing(unit, expected).stream().flatMap(this::fates).map(Fate::instance).filter(unavailable::containsKey)
+                .findFirst().map(unavailable::get);
+    }
+
+    /// An instance of a cloned group serves once its last member runs.
+    private List<Downtime> restarts(Services.Unit unit) {
+        if (usual.instances(unit) < 2) {
+            return List.of();
         }
-        if (unit.members().stream().anyMatch(member -> turns(List.of(member)).equals(Set.of(Turn.STARTED)))) {
-            return State.STARTED;
-        }
-        boolean allServe = unit.members().stream().flatMap(this::fates).map(Fate::instance).noneMatch(unavailable::containsKey);
-        return allServe && turns.equals(Set.of(Turn.KEPT)) ? State.UNAFFECTED : State.CONTINUED;
+        return fates(unit.enabled().getLast())
+                .filter(fate -> RESTARTING.contains(fate.turn()) && fate.to().isPresent() && !unavailable.containsKey(fate.instance()))
+                .map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable)).sorted(Comparator.comparingLong(Downtime::typical))
+                .toList();
     }
 
     private Set<Turn> turns(List<String> members) {
@@ -133,6 +200,12 @@ public final class ImpactStage {
 
     private Stream<Fate> fates(String member) {
         return byMember.getOrDefault(member, List.of()).stream();
+    }
+
+    private Optional<Downtime> downtime(Services.Unit unit) {
+        return unit.members().stream().filter(active::runs)
+                .flatMap(member -> Stream.concat(Stream.of(member), needs.serversOf(member).stream()))
+                .flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
     }
 
     /// A member is down until its first instance serves again.

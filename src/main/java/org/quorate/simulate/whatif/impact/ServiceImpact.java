@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.event.Prose;
-import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.impact.ServiceEffect.State;
+import org.quorate.simulate.whatif.impact.Services.Unit;
 import org.quorate.simulate.whatif.placement.RequestedMoves;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Baseline;
@@ -32,9 +32,8 @@ public final class ServiceImpact {
     private final Baseline baseline;
     private final Facts facts;
     private final Outcome outcome;
-    private final List<ServiceResult> results;
-    private final boolean stopsServices;
-    private final List<ServiceResult> down;
+    private final ImpactStage results;
+    private final List<Unit> down;
     private final Optional<Downtime> longest;
 
     private ServiceImpact(Baseline baseline, Outcome outcome) {
@@ -42,9 +41,10 @@ public final class ServiceImpact {
         this.outcome = outcome;
         facts = baseline.facts();
         results = ImpactStage.after(baseline, outcome);
-        stopsServices = results.stream().anyMatch(each -> each.isDown() && each.unit().isService());
-        down = results.stream().filter(each -> each.isDown() && each.unit().isService() == stopsServices).toList();
-        longest = services(State.INTERRUPTED).stream().flatMap(entry -> entry.downtime().stream()).reduce(Downtime::max);
+        List<Unit> allDown = results.units(ServiceEffect::isDown);
+        boolean stopsServices = allDown.stream().anyMatch(Unit::isService);
+        down = allDown.stream().filter(unit -> unit.isService() == stopsServices).toList();
+        longest = interrupted().stream().map(this::downtime).reduce(Downtime::max);
     }
 
     public static ServiceImpact of(Baseline baseline, Outcome outcome) {
@@ -52,17 +52,29 @@ public final class ServiceImpact {
     }
 
     /// Returns the services that are down in the end, or else the other resources that are.
-    public List<ServiceResult> down() {
+    public List<Unit> down() {
         return down;
     }
 
-    public List<ServiceResult> results() {
+    public ImpactStage results() {
         return results;
     }
 
-    public List<ServiceResult> services(State state) {
+    public List<Unit> interrupted() {
+        return services(unit -> results.effect(unit).isInterrupted());
+    }
+
+    public List<Unit> unaffected() {
+        return services(results::isUnaffected);
+    }
+
+    private List<Unit> services(Predicate<Unit> wanted) {
         Services.Kind kind = Services.of(facts).names().isEmpty() ? Services.Kind.GUEST_VM : Services.Kind.SERVICE;
-        return results.stream().filter(each -> each.state() == state && each.unit().kind() == kind).toList();
+        return results.units().stream().filter(unit -> unit.kind() == kind && wanted.test(unit)).toList();
+    }
+
+    private Downtime downtime(Unit interrupted) {
+        return results.effect(interrupted).downtime().orElseThrow();
     }
 
     /// Returns the longest typical downtime and the longest worst case; empty if no service is interrupted.
@@ -135,7 +147,7 @@ public final class ServiceImpact {
     public String result() {
         List<String> clauses = new ArrayList<>(lasting());
         interruption().ifPresent(clauses::add);
-        clause(services(State.STARTED), "starts", "start").ifPresent(clauses::add);
+        clause(services(results::starts), "starts", "start").ifPresent(clauses::add);
         if (isUnknown()) {
             clauses.add("the impact on resources without a linked volume is unknown");
         }
@@ -147,7 +159,7 @@ public final class ServiceImpact {
             outcome.warnings().stream().flatMap(warning -> risk(warning).stream()).distinct().forEach(clauses::add);
         }
         if (clauses.isEmpty()) {
-            clause(results.stream().filter(each -> each.state() == State.MIGRATED).toList(), "migrates live", "migrate live")
+            clause(results.units().stream().filter(results::migrates).toList(), "migrates live", "migrate live")
                     .ifPresent(clauses::add);
             clauses.add("no service is interrupted");
         }
@@ -178,38 +190,42 @@ public final class ServiceImpact {
     }
 
     private List<String> lasting() {
-        Map<State, List<ServiceResult>> down = down().stream().collect(Collectors.groupingBy(ServiceResult::state));
         return Stream.of(Optional.of("the cluster has no quorum").filter(_ -> !outcome.isQuorate()),
-                clause(down.getOrDefault(State.STOPPED, List.of()), "stays stopped", "stay stopped"),
-                clause(down.getOrDefault(State.BLOCKED, List.of()), "is blocked", "are blocked"),
-                clause(down.getOrDefault(State.UNPROMOTED, List.of()), "has no promoted instance", "have no promoted instance"),
-                clause(down.getOrDefault(State.HANGING, List.of()), "hangs", "hang"),
+                clause(downIn(State.STOPS), "stays stopped", "stay stopped"), lasting(State.BLOCKED), lasting(State.UNPROMOTED),
+                lasting(State.HANGS),
                 unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE), unavailable(Unavailable.Kind.DEPENDENCY),
                 unavailable(Unavailable.Kind.FAULT))
                 .flatMap(Optional::stream).toList();
     }
 
+    private Optional<String> lasting(State state) {
+        return clause(downIn(state), state.text(1), state.text(2));
+    }
+
+    /// Leaves out the units with a known cause, which have a clause of their own.
+    private List<Unit> downIn(State state) {
+        return down.stream().filter(unit -> results.effect(unit).state() == state && results.cause(unit).isEmpty()).toList();
+    }
+
     private Optional<String> unavailable(Unavailable.Kind kind) {
-        return clause(down().stream().filter(each -> each.cause().filter(cause -> cause.kind() == kind).isPresent()).toList(),
+        return clause(down().stream().filter(each -> results.cause(each).filter(cause -> cause.kind() == kind).isPresent()).toList(),
                 kind.text(1), kind.text(2));
     }
 
     private Optional<String> interruption() {
-        List<ServiceResult> interrupted = services(State.INTERRUPTED).stream()
-                .sorted(Comparator.comparingLong(each -> -each.downtime().orElseThrow().typical())).toList();
-        LongSummaryStatistics seconds =
-                interrupted.stream().flatMap(entry -> entry.downtime().stream()).mapToLong(Downtime::seconds).summaryStatistics();
+        List<Unit> interrupted = interrupted().stream().sorted(Comparator.comparingLong(unit -> -downtime(unit).typical())).toList();
+        LongSummaryStatistics seconds = interrupted.stream().map(this::downtime).mapToLong(Downtime::seconds).summaryStatistics();
         String time = seconds.getMin() == seconds.getMax() ? "" + seconds.getMax() : seconds.getMin() + " to " + seconds.getMax();
         String down = "down for about " + time + " s" + longest().map(Downtime::addition).orElse("");
         return clause(interrupted, "is " + down, "are " + down);
     }
 
-    private static Optional<String> clause(List<ServiceResult> results, String singular, String plural) {
-        if (results.isEmpty()) {
+    private static Optional<String> clause(List<Unit> units, String singular, String plural) {
+        if (units.isEmpty()) {
             return Optional.empty();
         }
-        String noun = results.stream().allMatch(each -> each.unit().isService()) ? "service" : "resource";
-        List<String> names = results.stream().map(ServiceResult::name).toList();
+        String noun = units.stream().allMatch(Unit::isService) ? "service" : "resource";
+        List<String> names = units.stream().map(Unit::name).toList();
         String subject = names.size() > NAMED ? Count.of(names.size(), noun) : Names.listed(names);
         return Optional.of(subject + " " + Count.form(names.size(), singular, plural));
     }

@@ -33,7 +33,8 @@ public final class Services {
     /// A top-level resource. It is up while each member has an instance in the expected role.
     ///
     /// @param members its primitives of its own kind; a bundle without a primitive is its own member
-    public record Unit(Resource resource, Kind kind, List<String> members) {
+    /// @param enabled those that are not disabled, and follow no disabled primitive in their group
+    public record Unit(Resource resource, Kind kind, List<String> members, List<String> enabled) {
 
         public String name() {
             return resource.name();
@@ -54,7 +55,7 @@ public final class Services {
     private Services(Facts facts) {
         this.facts = facts;
         disabled = DisabledResources.of(facts);
-        units = facts.resources().topLevel().map(resource -> unit(facts, resource)).filter(unit -> unit.kind() != Kind.INTERNAL).toList();
+        units = facts.resources().topLevel().map(this::unit).filter(unit -> unit.kind() != Kind.INTERNAL).toList();
         names = units.stream().filter(Unit::isService).map(Unit::name).collect(Collectors.toUnmodifiableSet());
     }
 
@@ -103,13 +104,16 @@ public final class Services {
                 member)));
     }
 
-    private static Unit unit(Facts facts, Resource resource) {
+    private Unit unit(Resource resource) {
         List<Primitive> primitives = facts.resources().primitives(resource).toList();
         if (primitives.isEmpty() && resource instanceof Bundle) {
-            return new Unit(resource, Kind.SERVICE, List.of(resource.name()));
+            return new Unit(resource, Kind.SERVICE, List.of(resource.name()), List.of(resource.name()));
         }
         Kind kind = primitives.stream().map(each -> kind(facts, each)).min(Comparator.naturalOrder()).orElse(Kind.INTERNAL);
-        return new Unit(resource, kind, primitives.stream().filter(each -> kind(facts, each) == kind).map(Primitive::name).toList());
+        List<String> members = primitives.stream().filter(each -> kind(facts, each) == kind).map(Primitive::name).toList();
+        List<String> enabled = primitives.stream().takeWhile(each -> !disabled.contains(each)).filter(each -> kind(facts, each) == kind)
+                .map(Primitive::name).toList();
+        return new Unit(resource, kind, members, enabled);
     }
 
     private static Kind kind(Facts facts, Primitive primitive) {

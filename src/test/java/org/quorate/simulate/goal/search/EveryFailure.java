@@ -28,12 +28,11 @@ import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.text.Groups;
 
 /// Simulates every failure after every move. It lists both by itself, and uses nothing of the search.
 final class EveryFailure {
@@ -85,15 +84,15 @@ final class EveryFailure {
     private void addWorst(FailureKind kind, List<Event> before, ClusterCondition state, Map<String, Witness> worst) {
         for (List<Event> failure : failures(kind, state)) {
             Outcome outcome = whatIf.next(state, failure);
-            List<ServiceResult> results = new ArrayList<>(ServiceImpact.of(whatIf, outcome).results());
+            List<ImpactStage> steps = new ArrayList<>(List.of(ImpactStage.after(whatIf, outcome)));
             if (kind == FailureKind.RETURN) {
-                results.addAll(ServiceImpact.of(whatIf, whatIf.next(outcome.after(), returns(failure))).results());
+                steps.add(ImpactStage.after(whatIf, whatIf.next(outcome.after(), returns(failure))));
             }
-            for (List<ServiceResult> own : Groups.of(results, ServiceResult::name)) {
-                ServiceResult result = own.getFirst();
+            for (Services.Unit unit : steps.getFirst().units()) {
+                List<ServiceEffect> own = steps.stream().map(step -> step.effect(unit)).toList();
                 long millis = own.stream().flatMap(each -> each.downtime().stream()).mapToLong(Downtime::typical).sum();
-                long seconds = own.stream().anyMatch(ServiceResult::isDown) ? DOWN : Downtime.toSeconds(millis);
-                worst.merge(result.name(), new Witness(seconds, followed(before, failure)),
+                long seconds = own.stream().anyMatch(ServiceEffect::isDown) ? DOWN : Downtime.toSeconds(millis);
+                worst.merge(unit.name(), new Witness(seconds, followed(before, failure)),
                         BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds)));
             }
         }

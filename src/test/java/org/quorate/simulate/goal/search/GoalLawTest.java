@@ -43,7 +43,6 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.Warning;
 
@@ -116,7 +115,7 @@ class GoalLawTest {
     }
 
     private static List<String> down(WhatIf whatIf, Outcome outcome) {
-        return ServiceImpact.of(whatIf, outcome).down().stream().map(ServiceResult::name).toList();
+        return ServiceImpact.of(whatIf, outcome).down().stream().map(Services.Unit::name).toList();
     }
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
 
 /// The text of a [ServiceImpact], computed in the background together with its outcome.
 ///
@@ -31,8 +31,8 @@ public record ImpactSummary(String verdict, List<String> details, List<StepGoals
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
                 impact.neverRunning().stream(), impact.disabled().stream(), redundancy.stream()).flatMap(each -> each).toList();
-        Optional<String> affected = Stream.concat(impact.down().stream(), impact.services(ServiceResult.State.INTERRUPTED).stream())
-                .map(ServiceResult::name).findFirst();
+        Optional<String> affected = Stream.concat(impact.down().stream(), impact.interrupted().stream())
+                .map(Services.Unit::name).findFirst();
         return new ImpactSummary(impact.verdict(past), details, results, impact.isRecovered(),
                 impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(StepGoals.Line::isMet),
                 affected);

@@ -1,4 +1,4 @@
-package org.quorate.simulate.sweep;
+package org.quorate.simulate.whatif.impact;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 
-/// The effect of one simulated failure on one service.
+/// The effect of one simulated failure on one service. [ImpactStage] computes it, and sweeps and goals add the risks that Pacemaker
+/// cannot see. Alike services have equal effects.
 ///
 /// @param downtime    present if the service is interrupted and serves again
 /// @param instances   the number of instances that serve afterwards
@@ -85,6 +86,16 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
         return state != State.SERVES;
     }
 
+    /// Whether it is down although Pacemaker counts it as running.
+    public boolean isUnavailable() {
+        return state == State.UNREACHABLE || state == State.HANGS || state == State.BROKEN;
+    }
+
+    /// Whether it is down for a time, and then serves again.
+    public boolean isInterrupted() {
+        return downtime.isPresent();
+    }
+
     /// Returns the number of instances that serve throughout.
     public int uninterrupted() {
         return instances - restarts.size();
@@ -100,7 +111,7 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
                 dataRisk, comeback);
     }
 
-    ServiceEffect with(DataRisk risk) {
+    public ServiceEffect with(DataRisk risk) {
         return new ServiceEffect(state, downtime, instances, restarts, mayLoseData, doubt, risk, comeback);
     }
 
