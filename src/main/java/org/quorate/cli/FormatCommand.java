@@ -41,7 +41,7 @@ final class FormatCommand implements Callable<Integer> {
         boolean isFound = false;
         for (String input : inputs) {
             DesignText.Parsed design = files.readDesign(input);
-            String formatted = expand ? DesignText.print(design.design(), design.comments()) : DesignText.format(design);
+            String formatted = expand ? DesignText.expand(design) : DesignText.format(design);
             boolean isOther = !formatted.equals(design.comments().text());
             if (check && isOther) {
                 streams.err().println(Terminal.line(input + " is not formatted. Run 'quorate format' on it."));

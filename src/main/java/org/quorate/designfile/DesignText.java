@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.designfile.form.ItemLimit;
@@ -165,24 +166,36 @@ public final class DesignText {
 
     /// A text in the program's own form, which goes on saying once what it says once.
     public static String format(Parsed parsed) {
-        return formatted(parsed, new Problems());
+        return inVersionOrUnchanged(parsed, FormatVersion.whenFormatted(parsed), version -> formatted(parsed, version, new Problems()));
+    }
+
+    /// The same as [#format], with one entry for each object.
+    public static String expand(Parsed parsed) {
+        return inVersionOrUnchanged(parsed, FormatVersion.whenExpanded(parsed),
+                version -> YamlPrinter.print(tree(parsed.design(), version), parsed.comments()));
+    }
+
+    /// A version line that could be raised is no reason to change a text.
+    private static String inVersionOrUnchanged(Parsed parsed, int version, IntFunction<String> printer) {
+        String text = parsed.comments().text();
+        boolean couldBeRaised = parsed.version() >= FormatVersion.LEAST && parsed.version() < version;
+        return couldBeRaised && printer.apply(parsed.version()).equals(text) ? text : printer.apply(version);
     }
 
     /// Which comments do not stay where they are in [#format].
     public static List<FileProblem> movedByFormat(Parsed parsed) {
         Problems problems = new Problems();
-        formatted(parsed, problems);
+        formatted(parsed, FormatVersion.whenFormatted(parsed), problems);
         return parsed.shortForms().isEmpty() ? parsed.warnings() : problems.warnings();
     }
 
-    private static String formatted(Parsed parsed, Problems problems) {
+    private static String formatted(Parsed parsed, int version, Problems problems) {
         if (parsed.version() < FormatVersion.LEAST || parsed.comments().text().isEmpty()) {
             return print(parsed.design(), parsed.comments());
         }
         YamlReader.Document document = YamlReader.read(parsed.comments().text(), new Problems()).orElseThrow();
-        Mapping tree = parsed.shortForms().isEmpty() ? tree(parsed.design())
-                : parsed.shortForms().shortened(tree(parsed.design(), FormatVersion.of(parsed.design(), parsed.shortForms())),
-                        (Mapping) document.root());
+        Mapping whole = tree(parsed.design(), version);
+        Mapping tree = parsed.shortForms().isEmpty() ? whole : parsed.shortForms().shortened(whole, (Mapping) document.root());
         return YamlPrinter.print(tree, CommentFitting.fitWhole(document, parsed.comments().text(), tree,
                 parsed.shortForms().labels(), problems));
     }
@@ -193,12 +206,12 @@ public final class DesignText {
         return inVersion(written, design, FormatVersion.of(written, design));
     }
 
-    /// @param version in which it is written: the design's own or a later one
+    /// @param version in which it is written, which need not be the design's own
     static Mapping tree(Design design, int version) {
         return inVersion(written(design), design, version);
     }
 
-    private static Mapping written(Design design) {
+    static Mapping written(Design design) {
         return (Mapping) DocumentForms.DOCUMENT.write(DesignDocument.of(design));
     }
 

@@ -51,7 +51,7 @@ final class FormatVersion {
     }
 
     static int of(Design design) {
-        return of(DocumentForms.DOCUMENT.write(DesignDocument.of(design)), design);
+        return of(DesignText.written(design), design);
     }
 
     /// The lowest version for a design in a text that keeps these short forms.
@@ -59,11 +59,25 @@ final class FormatVersion {
         return Math.max(of(design), shortForms.isEmpty() ? LEAST : OF_SHORT_FORMS);
     }
 
-    /// Reads a written design again, because reading visits every key, however it is nested.
     static int of(Node written, Design design) {
+        return Math.max(ofValues(design), ofKeys(written));
+    }
+
+    static int whenFormatted(DesignText.Parsed text) {
+        return Math.max(whenExpanded(text), text.shortForms().isEmpty() ? LEAST : OF_SHORT_FORMS);
+    }
+
+    /// Each release that has read a text must still read it after formatting. So a key can raise the version, because older releases
+    /// refuse it anyway, and a new meaning of a value cannot.
+    static int whenExpanded(DesignText.Parsed text) {
+        return Math.max(ofKeys(DesignText.written(text.design())), Math.min(ofValues(text.design()), text.version()));
+    }
+
+    /// Reads a written design again, because reading visits every key, however it is nested.
+    private static int ofKeys(Node written) {
         Reading reading = new Reading(new Problems(), LEAST, "");
         DocumentForms.DOCUMENT.read(written, "The design", reading);
-        return Math.max(ofValues(design), reading.neededVersion());
+        return Math.max(LEAST, reading.neededVersion());
     }
 
     private static int ofValues(Design design) {

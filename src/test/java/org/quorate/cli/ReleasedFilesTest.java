@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 
@@ -52,6 +53,33 @@ class ReleasedFilesTest {
         Path expanded = design.resolveSibling("expanded").resolve(design.getFileName());
         assertThat(yaml.readTree(DesignText.print(parsed.design(), parsed.comments())))
                 .isEqualTo(yaml.readTree(Files.exists(expanded) ? Files.readString(expanded) : text));
+    }
+
+    /// The short forms of fencing in 0.2.0 were recorded as a person writes them.
+    static List<Path> formattedDesigns() throws IOException {
+        return designs().stream().filter(file -> !file.getFileName().toString().startsWith("fencing-")).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("formattedDesigns")
+    void aDesignIsStillFormatted(Path design) throws IOException {
+        assertFormatted(Files.readString(design));
+    }
+
+    /// Releases before 0.6.0 wrote a pair of core switches in version 4.
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6})
+    void aVersionLineThatCouldBeRaisedIsNoFault(int version) throws IOException {
+        String design = Files.readString(RELEASES.resolve("022f64711/format-7-keys.yaml")).replace("quorate: 7", "quorate: " + version);
+
+        assertFormatted(design);
+        assertThat(CommandsTest.runWith(design, "format", "--expand", "-").out()).isEqualTo(design);
+        assertThat(CommandsTest.runWith(design.replace("{name: hall}", "name: hall"), "format", "-").out()).isEqualTo(design);
+    }
+
+    private static void assertFormatted(String design) {
+        assertThat(CommandsTest.runWith(design, "format", "--check", "-").code()).isZero();
+        assertThat(CommandsTest.runWith(design, "format", "-").out()).isEqualTo(design);
     }
 
     static List<Path> exportedCibs() throws IOException {

@@ -158,6 +158,20 @@ class FormatVersionTest {
     }
 
     @Test
+    void formattingDoesNotChangeOnlyTheVersionLineToRaiseIt() throws UnusableFileException {
+        String withKey = DesignText.format(parsed(savedWithDisks(VERSION_2, DISKS))).replace("quorate: 3", "quorate: 2");
+
+        assertThat(DesignText.format(parsed(withKey))).isEqualTo(withKey).startsWith("quorate: 2\n").contains("disks");
+    }
+
+    @Test
+    void formattingDoesNotRaiseTheVersionForAnEvent() throws UnusableFileException {
+        DesignText.Parsed withEvent = parsed(VERSION_2 + "scenarios: [{scenario: blackout, steps: [[cold-start]]}]\n");
+
+        assertThat(DesignText.format(withEvent)).startsWith("quorate: 2\n\n");
+    }
+
+    @Test
     void aMergeHasTheVersionOfItsNewerSide() throws UnusableFileException {
         DesignText.Parsed theirs = parsed(VERSION_2.replace("cores: 2", "cores: 4"));
         DesignText.Parsed merged =
