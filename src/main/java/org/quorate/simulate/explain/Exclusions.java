@@ -43,6 +43,10 @@ final class Exclusions {
                 .flatMap(node -> lowest(node).flatMap(ScoreTerm::constraint).stream()).distinct().toList();
     }
 
+    static boolean isLeftOnRequest(NodeScore node) {
+        return cause(node).origin().equals(Optional.of(ScoreOrigin.MOVE));
+    }
+
     private static Cause cause(NodeScore node) {
         if (node.total().isEmpty()) {
             return new Cause(Optional.of(ScoreOrigin.OPT_IN), Optional.empty(), Availability.ONLINE);

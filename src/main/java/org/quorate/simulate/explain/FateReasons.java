@@ -113,6 +113,9 @@ public final class FateReasons {
     }
 
     private static Phrase comparison(NodeScore chosen, NodeScore old) {
+        if (Exclusions.isLeftOnRequest(old)) {
+            return Phrase.of("the move to %s was requested", chosen.node());
+        }
         Optional<String> exclusion = Exclusions.of(List.of(old));
         if (exclusion.isPresent()) {
             return Phrase.of("%s is not eligible: %s", old.node(), exclusion.get());

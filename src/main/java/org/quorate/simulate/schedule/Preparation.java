@@ -40,12 +40,13 @@ final class Preparation {
         state.limits().refused().forEach(this::refuse);
     }
 
-    /// Bans a primitive from some nodes, as failed starts do.
+    /// Bans a primitive from some nodes, as failed starts and moves do.
     private void refuse(String primitive, Set<String> nodes) {
         work.problem.instances(primitive).stream().flatMap(instance -> work.problem.item(instance).stream()).map(work::rsc)
                 .map(rsc -> rsc.item.unique ? rsc : rsc.top()).distinct()
                 .forEach(rsc -> nodes.stream().flatMap(name -> work.problem.node(name).stream())
-                        .forEach(node -> work.score(rsc, node.index(), -Scores.INFINITY, ScoreOrigin.FAILURE)));
+                        .forEach(node -> work.score(rsc, node.index(), -Scores.INFINITY,
+                                state.limits().origin(primitive, node.name(), ScoreOrigin.FAILURE))));
     }
 
     /// Pacemaker colocates only a managed resource with its container.

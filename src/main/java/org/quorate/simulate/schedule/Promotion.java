@@ -32,12 +32,16 @@ final class Promotion {
                 if (instance.table.at(node) != Scores.ABSENT && work.standing.isAvailable(node)) {
                     int score = scores.of(instance, node).orElse(0);
                     if (score > 0) {
-                        instance.table.add(node, score, ScoreOrigin.PROMOTION);
+                        instance.table.add(node, score, origin(instance, node));
                     }
                     instance.priority = Math.max(instance.priority, score);
                 }
             }
         }
+    }
+
+    private ScoreOrigin origin(Rsc instance, int node) {
+        return work.state.limits().origin(instance.top().item.id, work.problem.nodes.get(node).name(), ScoreOrigin.PROMOTION);
     }
 
     /// Source: `pcmk__set_instance_roles`
@@ -76,7 +80,8 @@ final class Promotion {
             case UNPROMOTED, STOPPED -> instance.priority = -Scores.INFINITY;
             case PROMOTED -> { }
         }
-        record(instance, instance.priority, next == Role.UNPROMOTED || next == Role.STOPPED ? ScoreOrigin.TARGET_ROLE : ScoreOrigin.PROMOTION, "");
+        boolean isHeldBack = next == Role.UNPROMOTED || next == Role.STOPPED;
+        record(instance, instance.priority, isHeldBack ? ScoreOrigin.TARGET_ROLE : origin(instance, node), "");
         locations(instance, instance.item.locations, node);
         locations(instance, clone.item.locations, node);
         for (Colocation colocation : List.copyOf(work.rules.thisWith(instance))) {

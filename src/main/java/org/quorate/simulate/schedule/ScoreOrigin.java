@@ -3,6 +3,8 @@ package org.quorate.simulate.schedule;
 /// The steps of the scheduler that change a score.
 public enum ScoreOrigin {
     LOCATION(ScoreSource.LOCATION, "a location constraint"),
+    /// the temporary location constraint of a move
+    MOVE(ScoreSource.LOCATION, "the requested move"),
     EXCLUSIVE_DISCOVERY(ScoreSource.LOCATION, "resource-discovery=exclusive"),
     /// fence devices, remote connections and the VMs of guest nodes run only on cluster nodes
     NODE_KIND(ScoreSource.LOCATION, "the node type"),

@@ -96,7 +96,7 @@ final class FailedAttempts {
                 both.addAll(nodes);
                 all.put(resource, both);
             });
-            limited = state.limitedBy(new PathLimits(all, limits.attributes(), limits.restarted()));
+            limited = state.limitedBy(limits.withRefused(all));
         }
         for (String resource : unpromoted) {
             for (String node : state.problem().nodeNames()) {
