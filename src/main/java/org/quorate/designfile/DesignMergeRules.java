@@ -37,6 +37,9 @@ final class DesignMergeRules implements MergeRules {
     /// A reason or date that was written for one risk must not accept another.
     private static final Set<String> BOUND_TO_IDENTITY = Set.of("waivers");
 
+    /// The lists in [#IDENTITIES] whose order has a meaning.
+    private static final Set<String> ORDERED = Set.of("permissions");
+
     private static final Set<String> INDEXED = Set.of("addresses", "steps", "at", "size");
     /// Mappings whose values are indexed lists.
     private static final Set<String> HOLDERS_OF_INDEXED = Set.of("lanes", "bends");
@@ -49,10 +52,12 @@ final class DesignMergeRules implements MergeRules {
     public ListRules listAt(MergePath path) {
         List<String> steps = path.steps();
         if (steps.size() > 1 && HOLDERS_OF_INDEXED.contains(steps.get(steps.size() - 2))) {
-            return new ListRules(List.of(), true, false);
+            return new ListRules(List.of(), true, false, true);
         }
         String key = steps.getLast();
-        return new ListRules(IDENTITIES.getOrDefault(key, List.of()), INDEXED.contains(key), BOUND_TO_IDENTITY.contains(key));
+        List<String> identity = IDENTITIES.getOrDefault(key, List.of());
+        boolean isOrdered = identity.isEmpty() || ORDERED.contains(key);
+        return new ListRules(identity, INDEXED.contains(key), BOUND_TO_IDENTITY.contains(key), isOrdered);
     }
 
     @Override

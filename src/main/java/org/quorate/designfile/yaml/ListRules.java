@@ -8,7 +8,8 @@ import java.util.List;
 /// @param isIndexed whether the position of an item is its meaning, so that two additions at one position conflict
 /// @param isBoundToIdentity whether the other values of an item hold only for its identity, so that an edit of them conflicts with a
 ///                          new identity
-public record ListRules(List<String> identity, boolean isIndexed, boolean isBoundToIdentity) {
+/// @param isOrdered whether the order of the items can have a meaning
+public record ListRules(List<String> identity, boolean isIndexed, boolean isBoundToIdentity, boolean isOrdered) {
 
     public ListRules {
         identity = List.copyOf(identity);

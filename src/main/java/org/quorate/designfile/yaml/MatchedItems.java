@@ -25,6 +25,7 @@ final class MatchedItems {
     private final Edited theirs;
     private final List<Key> keys = new ArrayList<>();
     private final Set<Object> indivisible = new HashSet<>();
+    private final boolean isOrderedByRule;
 
     /// Base items have their index as the number.
     private record Key(int number, String name) {
@@ -50,6 +51,12 @@ final class MatchedItems {
             return IntStream.range(0, numbers.length).filter(index -> numbers[index] == NONE).boxed().toList();
         }
 
+        /// Returns the indexes of the edited items that now describe another object.
+        List<Integer> retargeted(List<MergeItem> base) {
+            return IntStream.range(0, numbers.length).filter(index -> edit.original(index) != NONE)
+                    .filter(index -> !base.get(edit.original(index)).hasIdentityOf(edit.item(index))).boxed().toList();
+        }
+
         Optional<MergeItem> item(int number) {
             return IntStream.range(0, numbers.length).filter(index -> numbers[index] == number).mapToObj(edit::item).findFirst();
         }
@@ -61,6 +68,7 @@ final class MatchedItems {
 
     MatchedItems(List<MergeItem> base, List<MergeItem> ourItems, List<MergeItem> theirItems, ListRules rules) {
         this.base = base;
+        isOrderedByRule = rules.isOrdered();
         boolean byIndex = rules.isIndexed() && base.size() == ourItems.size() && base.size() == theirItems.size()
                 && base.stream().allMatch(item -> item.content() instanceof String);
         ours = new Edited(new ListEdit(base, ourItems, byIndex));
@@ -70,6 +78,9 @@ final class MatchedItems {
             if (hasIncompatibleIdentities(old, rules)) {
                 indivisible.add(keys.get(old));
             }
+        }
+        if (areOrdered() && !rules.isIndexed()) {
+            joinEqualReplacements();
         }
         joinAdditionWithEdit(ours, theirs);
         joinAdditionWithEdit(theirs, ours);
@@ -116,9 +127,21 @@ final class MatchedItems {
         return our.isPresent() && their.isPresent() && !our.equals(their) && !our.equals(old) && !their.equals(old);
     }
 
-    /// Whether the items of our side are plain values.
-    boolean areValues() {
-        return IntStream.range(0, ours.edit.size()).allMatch(index -> ours.edit.item(index).content() instanceof String);
+    /// Whether the order of the items can have a meaning. That of plain values always can, and that of objects with an id cannot.
+    boolean areOrdered() {
+        return IntStream.range(0, ours.edit.size()).mapToObj(ours.edit::item)
+                .allMatch(item -> item.content() instanceof String || (isOrderedByRule && !item.isLabelled()));
+    }
+
+    /// Whether a side has put something else in the place of a base item, and has not only edited it.
+    boolean isReplaced(Side side, Object key) {
+        if (!(key instanceof Key(int number, _)) || number >= base.size()) {
+            return false;
+        }
+        MergeItem old = base.get(number);
+        MergeItem now = (side == Side.OURS ? ours : theirs).item(number).orElse(old);
+        boolean namesOtherObject = isOrderedByRule && old.identity() instanceof Map && !now.identity().equals(old.identity());
+        return namesOtherObject || !now.resembles(old);
     }
 
     private int newKey(MergeItem item, int index) {
@@ -139,18 +162,29 @@ final class MatchedItems {
 
     /// One side adds an item with the identity that the other side gave to an existing item.
     private void joinAdditionWithEdit(Edited adding, Edited editing) {
-        for (int edited = 0; edited < editing.numbers.length; edited++) {
-            if (!editing.edit.hasNewIdentity(edited)) {
-                continue;
-            }
+        for (int edited : editing.retargeted(base)) {
             MergeItem item = editing.edit.item(edited);
-            Optional<Integer> added =
-                    adding.withoutKey().stream().filter(index -> adding.edit.item(index).identity().equals(item.identity())).findFirst();
+            Optional<Integer> added = adding.withoutKey().stream().filter(index -> adding.edit.item(index).hasIdentityOf(item)).findFirst();
             if (added.isPresent()) {
                 int number = adding.lacks(editing.numbers[edited]) ? editing.numbers[edited] : newKey(item, edited);
                 editing.numbers[edited] = number;
                 adding.numbers[added.get()] = number;
                 indivisible.add(keys.get(number));
+            }
+        }
+    }
+
+    /// Both sides have put the same item in the place of different ones. It counts as one addition, so that the result has it once.
+    private void joinEqualReplacements() {
+        List<Integer> candidates = new ArrayList<>(theirs.retargeted(base));
+        for (int our : ours.retargeted(base)) {
+            MergeItem item = ours.edit.item(our);
+            Optional<Integer> their = candidates.stream().filter(each -> theirs.edit.item(each).equals(item)).findFirst();
+            if (their.isPresent() && ours.numbers[our] != theirs.numbers[their.get()]) {
+                candidates.remove(/* element */ their.get());
+                int number = newKey(item, our);
+                ours.numbers[our] = number;
+                theirs.numbers[their.get()] = number;
             }
         }
     }

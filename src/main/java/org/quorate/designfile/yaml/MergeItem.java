@@ -57,6 +57,11 @@ record MergeItem(String label, Object identity, Object content) {
         return !label.isEmpty();
     }
 
+    /// Items without an identity are compared by their content.
+    boolean hasIdentityOf(MergeItem other) {
+        return identity.equals(other.identity) && (!identity.equals(Map.of()) || content.equals(other.content));
+    }
+
     /// Returns the name for messages, which can be empty.
     String name() {
         return name(identity);

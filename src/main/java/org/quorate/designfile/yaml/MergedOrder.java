@@ -28,7 +28,7 @@ record MergedOrder(List<Object> keys, boolean isConflict) {
     /// @param side the side whose order applies in a conflict
     static MergedOrder ofItems(Set<Object> base, Set<Object> ours, Set<Object> theirs, MatchedItems matched, Side side) {
         MergedOrder agreed =
-                ofAgreed(undisputed(base, matched), undisputed(ours, matched), undisputed(theirs, matched), matched.areValues(), side);
+                ofAgreed(undisputed(base, matched), undisputed(ours, matched), undisputed(theirs, matched), matched, side);
         List<Object> order = new ArrayList<>(agreed.keys());
         List<Object> own = List.copyOf(side == Side.THEIRS ? theirs : ours);
         List<Object> other = List.copyOf(side == Side.THEIRS ? ours : theirs);
@@ -50,17 +50,17 @@ record MergedOrder(List<Object> keys, boolean isConflict) {
         return undisputed;
     }
 
-    /// @param isOfValues whether the items are plain values, for which the position of a value that both sides added also counts
-    private static MergedOrder ofAgreed(Set<Object> base, Set<Object> ours, Set<Object> theirs, boolean isOfValues, Side side) {
+    private static MergedOrder ofAgreed(Set<Object> base, Set<Object> ours, Set<Object> theirs, MatchedItems matched, Side side) {
         List<Object> our = common(ours, theirs);
         List<Object> their = common(theirs, ours);
-        List<Object> ourOld = common(our, base);
-        List<Object> theirOld = common(their, base);
-        Optional<List<Object>> merged = moved(common(base, Set.copyOf(our)), ourOld, theirOld);
-        if (merged.isEmpty() || isOfValues && ourOld.equals(theirOld) && !our.equals(their)) {
-            return new MergedOrder(interleaved(base, ours, theirs, side != Side.THEIRS), true);
+        Optional<List<Object>> merged = moved(common(base, Set.copyOf(our)), common(our, base), common(their, base))
+                .map(old -> rearranged(interleaved(base, ours, theirs, hasMoved(base, ours)), old));
+        if (matched.areOrdered()) {
+            RelativeOrders required = new RelativeOrders(base, ours, theirs, matched);
+            merged = merged.flatMap(order -> required.sorted(order).map(remaining -> rearranged(order, remaining)));
         }
-        return new MergedOrder(rearranged(interleaved(base, ours, theirs, hasMoved(base, ours)), merged.get()), false);
+        return merged.map(order -> new MergedOrder(order, false))
+                .orElseGet(() -> new MergedOrder(interleaved(base, ours, theirs, side != Side.THEIRS), true));
     }
 
     /// Combines two permutations position by position. Empty if they conflict.
