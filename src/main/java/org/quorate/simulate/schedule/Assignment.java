@@ -50,7 +50,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
             Placed known = other.places.getOrDefault(instance, placed);
             boolean stays = known.reason().filter(reason -> reason == Reason.DEADLOCK || deadlocked && reason == Reason.HELD).isPresent();
             boolean waits = known.reason().filter(Reason.CIRCLE::equals).isPresent();
-            return stays || waits || isIdle(placed) && isIdle(known) || areSameStop(placed, known) ? known : placed;
+            return stays || waits || areStoppedAlike(placed, known) ? known : placed;
         });
         boolean loops = deadlocked || other.has(Reason.CIRCLE);
         return new Assignment(engine, explained, fenced, loops);
@@ -65,12 +65,9 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         return places.values().stream().anyMatch(placed -> placed.reason().orElse(null) == reason);
     }
 
-    private static boolean areSameStop(Placed one, Placed other) {
-        return one.node().isEmpty() && !other.runs() && !other.stuck() && one.before().equals(other.before());
-    }
-
-    private static boolean isIdle(Placed placed) {
-        return placed.before().isEmpty() && !placed.runs();
+    /// Whether neither engine runs an instance, and they agree on where it ran and on whether it can be stopped there.
+    private static boolean areStoppedAlike(Placed one, Placed other) {
+        return !one.runs() && !other.runs() && one.stuck() == other.stuck() && one.before().equals(other.before());
     }
 
     /// What a later plan makes of it, which began where this one ends.

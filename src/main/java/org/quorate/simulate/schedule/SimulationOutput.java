@@ -133,8 +133,8 @@ final class SimulationOutput {
             if (elsewhere) {
                 return earlier;
             }
-            return blocked ? new Placed(node, Role.STOPPED, before.nodes(), Optional.of(Reason.UNFENCED), true, false, false)
-                    : new Placed(Optional.empty(), Role.STOPPED, before.nodes(), Optional.of(Reason.UNEXPLAINED), false, false, false);
+            Optional<String> stuckOn = blocked ? node : Optional.empty();
+            return new Placed(stuckOn, Role.STOPPED, before.nodes(), Optional.of(Reason.UNEXPLAINED), blocked, false, false);
         }
         if (blocked && !before.nodes().isEmpty() && (what.equals("promote") || what.equals("demote"))) {
             return new Placed(node, what.equals("promote") ? Role.UNPROMOTED : before.role(), before.nodes(), Optional.empty(), false, false, false);
@@ -147,7 +147,7 @@ final class SimulationOutput {
         boolean moves = node.filter(before.nodes()::contains).isEmpty();
         boolean starts = moves ? !what.equals("migrate") : Set.of("start", "restart", "recover").contains(what);
         Role planned = what.equals("start") && role == Role.STOPPED ? Role.STARTED : role;
-        return new Placed(node, blocked ? Role.STOPPED : planned, before.nodes(), blocked ? Optional.of(Reason.ORDER) : Optional.empty(), false, false, false,
-                interruption, starts);
+        Optional<Reason> reason = blocked ? Optional.of(Reason.UNEXPLAINED) : Optional.empty();
+        return new Placed(node, blocked ? Role.STOPPED : planned, before.nodes(), reason, false, false, false, interruption, starts);
     }
 }

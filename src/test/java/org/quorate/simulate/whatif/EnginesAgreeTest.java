@@ -163,6 +163,26 @@ class EnginesAgreeTest {
         assertThat(theirs.explainedBy(ours).places().get("db").reason()).contains(Reason.UNEXPLAINED);
     }
 
+    @Test
+    void aBlockedActionHasOnlyTheReasonOfTheBuiltInScheduler() throws CrmSimulate.Failure {
+        RealTool.require("crm_simulate");
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("db").location("db", "node2", "100")
+                .resource("web").location("web", "node1", "100").design();
+        SchedulingProblem problem = SchedulingProblem.of(Facts.of(design.topology()));
+        ClusterState settled = ClusterState.settled(problem);
+        CrmSimulate tool = CrmSimulate.find(60).orElseThrow();
+        Map<ClusterState, Reason> reasons = Map.of(ClusterState.fresh(problem).quorate(false), Reason.QUORUM,
+                settled.losing(List.of("node2")).quorate(false), Reason.UNFENCED);
+
+        for (ClusterState state : reasons.keySet()) {
+            Assignment theirs = tool.assign(StatusWriting.cib(state));
+
+            assertThat(theirs.places().get("db").node()).isPresent();
+            assertThat(theirs.explainedBy(Scheduler.assign(problem, state)).places().get("db").reason()).contains(reasons.get(state));
+            assertThat(theirs.explainedBy(Scheduler.assign(problem, settled)).places().get("db").reason()).contains(Reason.UNEXPLAINED);
+        }
+    }
+
     private static TicketConstraint needs(String resource, String policy) {
         return new TicketConstraint(Designs.id(resource + "-t"), resource + "-t", "t", new TicketConstraint.Named(resource, Optional.empty()), Optional.of(policy), Foreign.NONE);
     }

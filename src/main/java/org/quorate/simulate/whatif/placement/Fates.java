@@ -119,6 +119,9 @@ final class Fates {
         if (placed.reason().filter(Reason.HELD::equals).isPresent() && plan.situation().stuck().isEmpty()) {
             return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(new FateReason.Unplaced(Reason.HELD)));
         }
+        if (placed.stuck() && placed.reason().filter(Reason.UNEXPLAINED::equals).isPresent() && plan.situation().stuck().isEmpty()) {
+            return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(new FateReason.Unplaced(Reason.UNEXPLAINED)));
+        }
         boolean blocked = held || waitsForFencing(placed) || placed.stuck() || isOnStuck(from.get()) || machine(from.get()).map(places::get).filter(this::waitsForFencing).isPresent();
         if (blocked) {
             return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(blocked(from.get())));
