@@ -18,7 +18,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -27,6 +27,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
@@ -108,21 +109,23 @@ class SuggestionLawTest {
         List<Advice> found = Advise.advisor(design).forScenario(instants).advice();
         assertThat(Advise.advisor(again(design)).forScenario(instants).advice()).as("a repeated search").extracting(Advice::text)
                 .containsExactlyElementsOf(found.stream().map(Advice::text).toList());
-        Set<String> knownErrors = found.isEmpty() ? Set.of() : errors(design, _ -> true);
+        List<Finding> knownErrors = found.isEmpty() ? List.of() : errors(design);
         for (Advice advice : found) {
             Design edited = advice.edit().apply(before);
             Design changed = again(edited);
             Facts facts = Facts.of(edited.topology());
-            Set<String> errors = errors(changed, isNoImprovementOn(before));
+            List<Finding> errors = errors(changed);
+            Set<ElementId> neverFenceable = neverFenceable(before, knownErrors);
             List<StepSymptom> left = StepSymptom.in(WhatIf.of(facts), instants);
 
-            assertThat(knownErrors).as("%s: %s", instants, advice.text()).containsAll(errors);
+            assertThat(keys(knownErrors)).as("%s: %s", instants, advice.text())
+                    .containsAll(keys(errors.stream().filter(error -> !isMilderError(error, changed, neverFenceable)).toList()));
             assertThat(left).as("%s: %s", instants, advice.text()).noneMatch(advice.weakness().keys()::contains);
             assertThat(advice.weakness().symptoms()).as("%s: %s", instants, advice.text()).isNotEmpty()
                     .allMatch(symptom -> symptom.replay(facts).isEmpty());
             speaksOfWhatExists(advice, before, changed);
             before = edited;
-            knownErrors = errors(changed, _ -> true);
+            knownErrors = errors;
         }
         addsNoHarm(design, before, instants);
     }
@@ -136,18 +139,26 @@ class SuggestionLawTest {
                 .allMatch(hadNoQuorum.or(known::contains));
     }
 
-    /// DOM-02 reports a node that cannot be fenced after one failure. That is an improvement if the node could never be fenced before.
-    private static Predicate<Finding> isNoImprovementOn(Design before) {
-        Facts facts = Facts.of(before.topology());
-        return finding -> {
-            List<FencingMatrix.Row> rows =
-                    facts.fencingMatrix().rows().stream().filter(row -> finding.subjects().contains(row.node().element())).toList();
-            return !finding.rule().equals("DOM-02") || rows.isEmpty() || rows.stream().anyMatch(row -> row.verdict().isPossible());
-        };
+    /// Returns the nodes that cannot be fenced even without a failure, and that have an error already.
+    private static Set<ElementId> neverFenceable(Design design, List<Finding> errors) {
+        return Facts.of(design.topology()).fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible())
+                .map(row -> row.node().element()).filter(node -> errors.stream().anyMatch(error -> error.subjects().contains(node)))
+                .collect(Collectors.toSet());
     }
 
-    private static Set<String> errors(Design design, Predicate<Finding> counts) {
-        return CHECKER.check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR).filter(counts)
+    /// DOM-02 leaves a node that can never be fenced to other rules. It names that node once only some failures prevent its fencing.
+    private static boolean isMilderError(Finding error, Design design, Set<ElementId> neverFenceable) {
+        List<ElementId> nodes =
+                Facts.of(design.topology()).nodes().all().stream().map(Node::element).filter(error.subjects()::contains).toList();
+        return error.rule().equals("DOM-02") && !nodes.isEmpty() && neverFenceable.containsAll(nodes);
+    }
+
+    private static List<Finding> errors(Design design) {
+        return CHECKER.check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR).toList();
+    }
+
+    private static Set<String> keys(List<Finding> errors) {
+        return errors.stream()
                 // one that names fewer nodes than before is no new one
                 .flatMap(finding -> finding.subjects().isEmpty() ? Stream.of(finding.rule()) : finding.subjects().stream().map(id -> finding.rule() + " " + id))
                 .collect(Collectors.toSet());

@@ -41,6 +41,11 @@ class RandomFaultLawTest {
         onADesignWithAFault(-34012);
     }
 
+    @Example
+    void withARemoteConnectionInTheGroupOfAServiceThatSharesItsUnit() {
+        onADesignWithAFault(2446);
+    }
+
     @Property(tries = 1000, seed = "11", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void onAThousandFaults(@ForAll long seed) {

@@ -20,7 +20,10 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Group;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
@@ -46,7 +49,7 @@ final class RemedyLaw {
             Map.entry("FEN-01", "FEN-.*|DOM-02|QUO-24"), Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
             Map.entry("FEN-17", HOW), Map.entry("FEN-19", "REM-22|RES-28"), Map.entry("FEN-22", HOW),
             Map.entry("FEN-15", HOW), Map.entry("FEN-18", HOW), Map.entry("FEN-49", HOW), Map.entry("DOM-01", "DOM-02|DOM-11"),
-            Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-03", "REM-23"), Map.entry("REM-07", "RES-28|RES-49|REM-21"),
+            Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-03", "REM-23"), Map.entry("REM-07", "RES-28"),
             Map.entry("RES-05", "REM-22"), Map.entry("RES-22", "RES-24"),
             Map.entry("RES-29", "RES-24"), Map.entry("RES-40", "RES-30"));
 
@@ -150,6 +153,7 @@ final class RemedyLaw {
         String hidden = HIDDEN.getOrDefault(finding.rule(), "");
         after.findings.stream().filter(fresh -> fresh.severity() != Severity.INFO && !fresh.rule().matches(hidden))
                 .filter(fresh -> before.findings.stream().noneMatch(known -> isSame(known, fresh)))
+                .filter(fresh -> !isAboutTheRestOfTheGroup(finding, fresh, after))
                 .forEach(fresh -> broken.add("brings " + fresh.rule() + " " + fresh.message()));
         before.ways.forEach((node, row) -> {
             FencingMatrix.Row now = after.ways.get(node);
@@ -174,6 +178,20 @@ final class RemedyLaw {
             }
         }
         return broken;
+    }
+
+    /// A member's exclusive location does not confine its group. While the group has a remote connection, it cannot run on that node at
+    /// all. Afterwards it can run there and elsewhere (REM-21), also beside another owner of its member's unit (RES-49).
+    private static boolean isAboutTheRestOfTheGroup(Finding fixed, Finding fresh, Standing after) {
+        if (!fixed.rule().equals("REM-07") || !Set.of("REM-21", "RES-49").contains(fresh.rule())) {
+            return false;
+        }
+        Topology topology = after.design.topology();
+        Group group = topology.find(fixed.subjects().getLast(), Group.class).orElseThrow();
+        List<String> confined = topology.all(LocationConstraint.class).filter(each -> each.discovery().equals(Optional.of("exclusive")))
+                .flatMap(each -> each.resources().stream()).filter(group.members()::contains).toList();
+        return !confined.isEmpty() && (fresh.subjects().contains(group.id())
+                || !Collections.disjoint(fresh.subjects(), after.services(confined)));
     }
 
     /// A service that nothing ties to its file system only seems to outlive the loss of that.

@@ -52,6 +52,10 @@ final class SimulatedOutages {
     ///
     /// @param places the nodes of each primitive and bundle that runs
     record Result(String cib, Map<String, Set<String>> places, Set<String> promoted) {
+
+        boolean runs(String resource, String node) {
+            return places.getOrDefault(resource, Set.of()).contains(node);
+        }
     }
 
     private final Path folder;
@@ -151,22 +155,29 @@ final class SimulatedOutages {
         return cib;
     }
 
-    /// Whether a resource has run on a node in any simulation so far, or goes there when it is banned from all others.
-    /// The ban alone would mistake a node that is full for one that is not allowed.
+    /// Whether a resource has settled on a node after any outage so far, or settles there when it is banned from all others.
+    /// If a transition has placed it there on the way, other resources may have filled the node since. It is then placed before them.
     boolean canRun(Result state, String resource, String node) {
-        if (visited.getOrDefault(resource, Set.of()).contains(node)) {
+        if (results.values().stream().flatMap(Optional::stream).anyMatch(result -> result.runs(resource, node))) {
             return true;
         }
         Document cib = parse(state.cib());
         ban(cib, resource, "operation", "ne", "value", node);
-        return settle(cib).filter(moved -> moved.places().getOrDefault(resource, Set.of()).contains(node)).isPresent();
+        if (visited.getOrDefault(resource, Set.of()).contains(node)) {
+            Element values = add(topLevel(cib, resource), "meta_attributes", "id", "law-first", "score", "INFINITY");
+            add(values, "nvpair", "id", "law-first-priority", "name", "priority", "value", "INFINITY");
+        }
+        return settle(cib).filter(moved -> moved.runs(resource, node)).isPresent();
+    }
+
+    private static Element topLevel(Document cib, String resource) {
+        return outermost(resourceElements(cib).filter(each -> each.getAttribute("id").equals(resource)).findFirst().orElseThrow());
     }
 
     private static void ban(Document cib, String resource, String... condition) {
-        Element banned = resourceElements(cib).filter(each -> each.getAttribute("id").equals(resource)).findFirst().orElseThrow();
+        String banned = topLevel(cib, resource).getAttribute("id");
         String id = "law-ban-" + elements(cib, "rsc_location").size();
-        Element location = add(elements(cib, "constraints").getFirst(), "rsc_location", "id", id, "rsc", outermost(banned).getAttribute(
-                "id"));
+        Element location = add(elements(cib, "constraints").getFirst(), "rsc_location", "id", id, "rsc", banned);
         Element rule = add(location, "rule", "id", id + "-rule", "score", "-INFINITY");
         set(add(rule, "expression", "id", id + "-expression", "attribute", "#uname"), condition);
     }

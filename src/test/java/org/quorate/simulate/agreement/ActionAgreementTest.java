@@ -18,7 +18,7 @@ class ActionAgreementTest {
     private static final String ACTIONS = "agreement/actions";
     private static final String MIGRATIONS = "agreement/migrations";
     private static final int TIMEOUT_SECONDS = 60;
-    /// crm_simulate hangs in some listed situations, and needs a fraction of a second in the others.
+    /// In a listed situation, crm_simulate needs a fraction of a second, or about a minute and more. The limit is far from both.
     private static final int SHORT_TIMEOUT_SECONDS = 5;
 
     @Test
@@ -54,7 +54,7 @@ class ActionAgreementTest {
 
     @Test
     void listedSeedsDifferAsListed() throws IOException, UnclearEventException {
-        assertAgreement(ACTIONS, new KnownDifferences(ACTIONS).seeds(), RandomSituation::of, SHORT_TIMEOUT_SECONDS);
+        assertAgreement(ACTIONS, new KnownDifferences(ACTIONS).seeds(), RandomSituation::of);
         assertAgreement(MIGRATIONS, new KnownDifferences(MIGRATIONS).seeds(), RandomSituation::withMigrations);
     }
 
@@ -83,17 +83,15 @@ class ActionAgreementTest {
 
     private static void assertAgreement(String list, IntStream seeds, IntFunction<List<RandomSituation>> situations)
             throws IOException, UnclearEventException {
-        assertAgreement(list, seeds, situations, TIMEOUT_SECONDS);
-    }
-
-    private static void assertAgreement(String list, IntStream seeds, IntFunction<List<RandomSituation>> situations, int timeoutSeconds)
-            throws IOException, UnclearEventException {
         RealTool.require("crm_simulate");
-        CrmSimulate tool = CrmSimulate.find(timeoutSeconds).orElseThrow();
+        CrmSimulate tool = CrmSimulate.find(TIMEOUT_SECONDS).orElseThrow();
+        CrmSimulate impatientTool = CrmSimulate.find(SHORT_TIMEOUT_SECONDS).orElseThrow();
         KnownDifferences known = new KnownDifferences(list);
         for (int seed : seeds.toArray()) {
+            List<String> listed = known.labels(seed);
             for (RandomSituation situation : situations.apply(seed)) {
-                known.add(seed, situation.steps().toString(), situation.differences(tool));
+                String label = situation.steps().toString();
+                known.add(seed, label, situation.differences(listed.contains(label) ? impatientTool : tool));
             }
         }
         known.verify();

@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 public final class KnownDifferences {
 
     private static final String REASON = "  # ";
-    /// A faster computer can finish such a case. It must then agree.
-    private static final String TIMEOUT = ": crm_simulate did not finish";
     /// Seeds are in numeric order.
     private static final Comparator<String> ORDER = Comparator.comparing(key -> key.matches("\\d+") ? "%10s".formatted(key) : key);
 
@@ -76,9 +74,7 @@ public final class KnownDifferences {
             Files.write(file, Stream.concat(listed.getOrDefault(false, List.of()).stream(), actual.stream())
                     .sorted(Comparator.comparing(KnownDifferences::key, ORDER)).map(line -> withReasons.getOrDefault(line, line)).toList());
         } else {
-            List<String> expected =
-                    listed.getOrDefault(true, List.of()).stream().filter(line -> actual.contains(line) || !line.endsWith(TIMEOUT)).toList();
-            assertThat(actual).as("the failures in %s", file).containsExactlyElementsOf(expected);
+            assertThat(actual).as("the failures in %s", file).containsExactlyElementsOf(listed.getOrDefault(true, List.of()));
         }
     }
 

@@ -174,6 +174,13 @@ class GoalLawTest {
         }
     }
 
+    @Test
+    void idleNodesMakeNoGoalOfCabling7MetOnceItsVmIsSticky() throws IOException, UnusableFileException {
+        Topology sticky = Designs.from(Family.CABLING.create(7)).resourceDefault("resource-stickiness", "1").design().topology();
+
+        assertThat(metWithIdleNodes(sticky)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"three-node-remotes-guests", "three-nodes-by-hand", "two-node-qdevice", "stretched-two-site"})
     void idleNodesNeverMakeAMissedGoalOfASampleMet(String sample) throws IOException, UnusableFileException {
