@@ -22,7 +22,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.HardwarePicture;
-import org.quorate.export.Needs;
 import org.quorate.export.SlidePicture;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.UnknownParts;
@@ -313,6 +312,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private ExportOptions options(Design design, Checker checker) throws Refusal {
         ExportOptions options = ExportOptions.DEFAULT.withSelect(selected(design)).withLook(look(design, checker));
+        options = withNeeds ? options.withNeeds(design.topology()) : options;
         options = slide ? SlidePicture.options(options, "", "", true) : options;
         options = target == null ? options : options.withTarget(target);
         options = style == null ? options : options.withStyle(style);
@@ -345,6 +345,6 @@ final class ExportCommand implements Callable<Integer> {
         for (String name : ListedNames.expand("--select", select, objects::exists)) {
             ids.addAll(WITHOUT_HARDWARE.contains(format) ? objects.inCluster(name) : List.of(objects.any(name)));
         }
-        return withNeeds ? Needs.of(design.topology(), ids) : ids;
+        return ids;
     }
 }

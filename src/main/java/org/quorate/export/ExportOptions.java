@@ -7,6 +7,7 @@ import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.shape.Palette;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 
 /// What to export, and for what.
 ///
@@ -20,11 +21,12 @@ import org.quorate.model.ElementId;
 /// @param runner   the name of the file beside the guarded script that holds its runner; empty: the script contains the runner
 /// @param goals    the verdict on the goals of the design, a sentence each, for the header
 /// @param interruptions the services that a change script interrupts, as sentences for the start of its header
+/// @param needs    the elements of `select` that were not chosen, but that the chosen ones depend on
 public record ExportOptions(Optional<String> target, Optional<String> section, List<ElementId> select, Optional<String> style,
                             Look look, List<String> findings, Optional<String> build, Optional<String> runner, List<String> goals,
-                            List<String> interruptions) {
+                            List<String> interruptions, List<ElementId> needs) {
     public static final ExportOptions DEFAULT = new ExportOptions(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Look.PRINT, List.of(),
-            Optional.empty(), Optional.empty(), List.of(), List.of());
+            Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
 
     /// How a picture is drawn.
     ///
@@ -79,30 +81,43 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     public ExportOptions {
         select = List.copyOf(select);
         findings = List.copyOf(findings);
+        needs = List.copyOf(needs);
     }
 
     public ExportOptions withTarget(String newTarget) {
-        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner, goals, interruptions);
+        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner, goals, interruptions,
+                needs);
     }
 
     public ExportOptions withSection(String newSection) {
-        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner, goals, interruptions);
+        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner, goals, interruptions,
+                needs);
     }
 
     public ExportOptions withSelect(List<ElementId> newSelect) {
-        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner, goals, interruptions);
+        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner, goals, interruptions, List.of());
+    }
+
+    /// Adds all that the selected elements depend on.
+    public ExportOptions withNeeds(Topology topology) {
+        List<ElementId> all = Needs.of(topology, select);
+        List<ElementId> added = all.stream().filter(id -> !select.contains(id)).toList();
+        return new ExportOptions(target, section, all, style, look, findings, build, runner, goals, interruptions, added);
     }
 
     public ExportOptions withStyle(String newStyle) {
-        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner, goals, interruptions);
+        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner, goals, interruptions,
+                needs);
     }
 
     public ExportOptions withBuild(String newBuild) {
-        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner, goals, interruptions);
+        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner, goals, interruptions,
+                needs);
     }
 
     public ExportOptions withRunner(String newRunner) {
-        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner), goals, interruptions);
+        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner), goals, interruptions,
+                needs);
     }
 
     /// Whether only a section or selected elements are wanted.
@@ -111,18 +126,18 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     }
 
     public ExportOptions withFindings(List<String> newFindings) {
-        return new ExportOptions(target, section, select, style, look, newFindings, build, runner, goals, interruptions);
+        return new ExportOptions(target, section, select, style, look, newFindings, build, runner, goals, interruptions, needs);
     }
 
     public ExportOptions withLook(Look newLook) {
-        return new ExportOptions(target, section, select, style, newLook, findings, build, runner, goals, interruptions);
+        return new ExportOptions(target, section, select, style, newLook, findings, build, runner, goals, interruptions, needs);
     }
 
     public ExportOptions withGoals(List<String> verdict) {
-        return new ExportOptions(target, section, select, style, look, findings, build, runner, List.copyOf(verdict), interruptions);
+        return new ExportOptions(target, section, select, style, look, findings, build, runner, List.copyOf(verdict), interruptions, needs);
     }
 
     public ExportOptions withInterruptions(List<String> sentences) {
-        return new ExportOptions(target, section, select, style, look, findings, build, runner, goals, List.copyOf(sentences));
+        return new ExportOptions(target, section, select, style, look, findings, build, runner, goals, List.copyOf(sentences), needs);
     }
 }

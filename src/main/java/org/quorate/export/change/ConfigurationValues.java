@@ -41,10 +41,10 @@ public final class ConfigurationValues {
             Map.of("", 1000, "s", 1000, "sec", 1000, "ms", 1, "msec", 1, "m", 60_000, "min", 60_000, "h", 3_600_000,
                     "hr", 3_600_000);
     /// which some tools write out
-    private static final Map<String, String> DEFAULTS =
+    public static final Map<String, String> DEFAULTS =
             Map.of("first-action", "start", "rsc-role", "Started", "with-rsc-role", "Started", "boolean-op", "and");
     private static final List<String> TARGET = List.of("target", "target-pattern", "target-attribute", "target-value");
-    private static final Map<String, String> ROLES = Map.of("Master", "Promoted", "Slave", "Unpromoted");
+    public static final Map<String, String> ROLES = Map.of("Master", "Promoted", "Slave", "Unpromoted");
     private static final Pattern TIME = Pattern.compile("(\\d{1,15})\\s*([a-z]+)?");
 
     /// The operation and set whose values are being read.

@@ -40,7 +40,7 @@ public final class CibExporter implements Exporter {
                         + "'cibadmin --replace' replaces the whole section, including settings that administrators "
                         + "changed manually. For a running cluster, check the differences first with 'quorate diff CIB DESIGN'.")
                 : Optional.of("Apply the file with 'cibadmin --modify --xml-file FILE'. That merges by ID and removes nothing, "
-                        + "so an operation with a different ID or interval is duplicated. "
+                        + "so a value or operation with a different ID is duplicated, and the old value can stay in effect. "
                         + "To change existing objects, use 'quorate diff CIB DESIGN --format pcs'.");
     }
 

@@ -17,7 +17,8 @@ final class Fragment {
 
     static ExportResult withInstructions(ExportResult part, CibElements cib, Design design, ExportOptions options) {
         List<String> header = Prerequisites.of(design.topology(), cib.objects(), part.text());
-        List<String> footer = new ArrayList<>(List.of("Apply this file on a cluster node. Objects that already exist get these values."));
+        List<String> footer = new ArrayList<>(List.of("Apply this file on a cluster node. Objects that already exist get these values.",
+                "If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect."));
         if (cib.root().all().anyMatch(element -> element.name().equals("group"))) {
             footer.add("An existing group gets new members at its end, even if they come earlier here.");
         }

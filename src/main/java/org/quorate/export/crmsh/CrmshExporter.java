@@ -22,6 +22,7 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.Cluster;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.NvSet;
 
 /// Writes the configuration as statements for `crm configure load`. What crmsh has no words for stands as XML, which it takes as well.
@@ -37,6 +38,8 @@ public final class CrmshExporter implements Exporter {
     private static final Set<String> REFERENCES = Set.of("rsc", "with-rsc", "first", "then", "reference", "template");
     private static final List<String> APPLICATION = List.of("",
             "# Apply this file on a cluster node. Objects that already exist are replaced.", "# crm configure load update THIS-FILE");
+    private static final List<String> ALL_LEVELS =
+            List.of("", "# Loading replaces all fencing levels of the cluster, so this file has all levels of the design.");
 
     @Override
     public String format() {
@@ -62,7 +65,8 @@ public final class CrmshExporter implements Exporter {
     @Override
     public ExportResult export(Design design, ExportOptions options) {
         Design deployed = InitialDefaults.addedTo(design, options);
-        CibElements cib = CibElements.of(InitialDefaults.areReplaced(design, options) ? replacingInitialSet(deployed) : deployed, options);
+        CibElements cib = CibElements.of(InitialDefaults.areReplaced(design, options) ? replacingInitialSet(deployed) : deployed,
+                withAllLevelsOrNone(design, options));
         List<LeftOut> leftOut = new ArrayList<>(cib.leftOut());
         leftOut.addAll(SelectionGaps.of(design.topology(), options.select(), cib.objects()));
         Text text = new Text(new ArrayList<>(), new ArrayList<>());
@@ -95,9 +99,19 @@ public final class CrmshExporter implements Exporter {
         if (options.isPartial() && !result.text().isEmpty()) {
             result = result.withHeader(Prerequisites.of(design.topology(), cib.objects(), result.text()).stream().map("# "::concat)
                     .toList())
+                    .withFooter(sections(cib.root()).anyMatch(section -> section.name().equals(LEVELS)) ? ALL_LEVELS : List.of())
                     .withFooter(APPLICATION);
         }
         return result.withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
+    }
+
+    /// For crmsh, the fencing levels are one object. Loading some of them would delete the others.
+    private static ExportOptions withAllLevelsOrNone(Design design, ExportOptions options) {
+        List<ElementId> levels = design.topology().all(FencingLevel.class).map(FencingLevel::id).toList();
+        if (levels.stream().noneMatch(options.select()::contains)) {
+            return options;
+        }
+        return options.withSelect(Stream.concat(options.select().stream(), levels.stream()).distinct().toList());
     }
 
     /// Loading replaces only a set with the same id. The set with which the distribution starts would otherwise override the design's.

@@ -11,6 +11,7 @@ import org.quorate.export.InitialDefaults;
 import org.quorate.export.Prerequisites;
 import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
+import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsRefusals;
@@ -48,13 +49,13 @@ final class Excerpt {
     }
 
     /// @param replacesDefaults see [InitialDefaults#areReplaced]
-    ExportResult render(Topology topology, boolean replacesDefaults) {
+    ExportResult render(Topology topology, CibElements cib, boolean replacesDefaults) {
         List<Part> parts = plan.parts().stream().filter(part -> options.section().map(part.section()::equals).orElse(true))
                 .map(part -> part.withSteps(part.steps().stream().filter(this::isWanted).toList())).filter(part -> !part.steps().isEmpty()).toList();
         if (parts.isEmpty()) {
             text.comment("The selection needs no pcs command.");
         } else {
-            commands(topology, parts, replacesDefaults);
+            commands(topology, cib, parts, replacesDefaults);
         }
         ExportResult commands = text.result(plan.leftOut()).withWarnings(PcsRefusals.of(topology, parts, PcsRefusals.WILL_REFUSE));
         Set<ElementId> written = commands.origins().stream().flatMap(origin -> origin.elements().stream()).collect(Collectors.toSet());
@@ -66,14 +67,15 @@ final class Excerpt {
 
     /// The commands that read and change the cluster are comments, because users' automation runs an excerpt on its own work.xml.
     /// The subshell lets a failure end the commands, but not the terminal into which they were pasted.
-    private void commands(Topology topology, List<Part> parts, boolean replacesDefaults) {
+    private void commands(Topology topology, CibElements cib, List<Part> parts, boolean replacesDefaults) {
         text.lines("""
                 # 1. In bash, as root on a cluster node, copy the configuration:
                 #    (umask 077; pcs cluster cib before.xml && cp before.xml work.xml)
-                # 2. Run the following commands. They edit only work.xml, and skip objects that already exist.
+                # 2. Run the following commands. They edit only work.xml, and fail if a selected object exists with other values.
                 (
                 set -e; trap 'echo "A command failed. Do not apply work.xml." >&2' ERR""");
         text.lines(RepeatableSteps.FUNCTIONS);
+        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList()).write(cib, text);
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);
         }

@@ -42,7 +42,7 @@ public final class OperatorSettings {
 
     static final String TARGET_ROLE = "target-role";
     private static final String IS_MANAGED = "is-managed";
-    private static final String ENABLED = "enabled";
+    static final String ENABLED = "enabled";
     /// Ends the id of the `target-role` that an interrupted script leaves on a resource that it was removing.
     private static final String REMOVAL_SUFFIX = "-stopped-for-removal";
 

@@ -1,11 +1,11 @@
 package org.quorate.export.pcs;
 
+import static org.quorate.export.pcs.XPaths.where;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
@@ -25,7 +25,7 @@ import org.quorate.model.Tag;
 import org.quorate.model.Topology;
 
 /// Writes the steps of an [Excerpt] so that they also work on a cluster that already has some of the objects.
-/// Such an object keeps its values. A group or tag gets its missing members.
+/// Such an object keeps its values, which [ExistingObjectCheck] has compared. A group or tag gets its missing members.
 record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
 
     /// The shell functions that the steps call.
@@ -79,7 +79,7 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
                 .map(path -> step.addsGuest() ? path + "//*" + where("name", "remote-node") : path);
     }
 
-    private static Optional<String> path(Element element) {
+    static Optional<String> path(Element element) {
         String id = where("id", element.name());
         return Optional.ofNullable(switch (element) {
             case Primitive _ -> "primitive" + id;
@@ -121,12 +121,6 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
             }
             case Tag tag -> tag.references().forEach(member -> lines
                     .add(unless(path + "/*" + where("id", member), pcs(List.of("tag", "update", tag.name(), "add", member)))));
-            case FencingLevel level -> lines.add(unless(path + where("devices", String.join(",", level.devices())), stop(level)));
-            case Constraint constraint when !constraint.resourceSets().isEmpty() -> {
-                String members = constraint.resources().stream().map(name -> "[*/*" + where("id", name) + "]").collect(Collectors
-                        .joining());
-                lines.add(unless(path + members, stop(constraint)));
-            }
             default -> {
             }
         }
@@ -137,18 +131,7 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
         return spelling.pcs() + " " + ShellQuoting.words(words);
     }
 
-    private static String stop(Element element) {
-        String message = element.name() + " exists with other resources. Use the script of: quorate diff CIB DESIGN --format pcs";
-        return "{ echo " + ShellQuoting.word(message) + " >&2; false; }";
-    }
-
     private static String unless(String path, String command) {
         return "has " + ShellQuoting.word(path) + " || " + command;
-    }
-
-    /// An XPath predicate. Its strings have no escapes.
-    private static String where(String attribute, String value) {
-        String literal = value.contains("\"") ? "concat(\"" + value.replace("\"", "\",'\"',\"") + "\")" : "\"" + value + "\"";
-        return "[@" + attribute + "=" + literal + "]";
     }
 }

@@ -112,6 +112,7 @@ class CibExporterTest {
                   <primitive id="web" class="ocf" type="Dummy" provider="pacemaker"/>
                 </resources>
                 <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
+                <!-- If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect. -->
                 <!-- cibadmin -M -c -o configuration -x THIS-FILE -->
                 """);
         assertThatThrownBy(() -> export(design(), ExportOptions.DEFAULT.withSection("nonsense"))).isInstanceOf(IllegalArgumentException.class)
@@ -147,6 +148,7 @@ class CibExporterTest {
                   </resources>
                 </configuration>
                 <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
+                <!-- If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect. -->
                 <!-- An existing group gets new members at its end, even if they come earlier here. -->
                 <!-- cibadmin -M -x THIS-FILE -->
                 """);

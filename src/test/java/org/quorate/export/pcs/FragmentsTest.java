@@ -16,13 +16,13 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
-import org.quorate.export.Needs;
 import org.quorate.export.formats.Exporters;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.Tag;
 
@@ -134,8 +134,25 @@ class FragmentsTest {
         Outcome outcome = apply("pcs", design, ExportOptions.DEFAULT.withSelect(List.copyOf(design.topology().elements().ids())));
 
         assertThat(outcome.exit()).isNotZero();
-        assertThat(outcome.error()).contains("exists with other resources", "Do not apply work.xml");
+        assertThat(outcome.error()).contains("fencing level 1 of node1 differs from the design. Expected: devices=old",
+                "Do not apply work.xml");
         assertThat(live()).isEqualTo(before);
+    }
+
+    @Test
+    void loadingASelectedFencingLevelWithCrmshKeepsTheOthers() throws IOException {
+        Designs designs = Designs.cluster().nodes(2).fence("one", "fence_ipmilan", "node1").fence("two", "fence_ipmilan", "node2")
+                .level("node2", 1, "two");
+        start(designs.design());
+        Design design = designs.level("node1", 1, "one").design();
+        ElementId added = design.topology().all(FencingLevel.class).toList().getLast().id();
+        Files.writeString(folder.resolve("part.crm"), export("crmsh", design, ExportOptions.DEFAULT.withSelect(List.of(added))));
+
+        Outcome outcome = new ScriptRun(folder, RealTool.require("crm").program() + " --force configure load update part.crm")
+                .run(Map.of("CIB_file", folder.resolve("live.xml").toString()));
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(live()).contains("devices=one", "devices=two");
     }
 
     @ParameterizedTest
@@ -187,7 +204,7 @@ class FragmentsTest {
     }
 
     private static ExportOptions withNeeds(Design design, String name) {
-        return ExportOptions.DEFAULT.withSelect(Needs.of(design.topology(), ids(design, name)));
+        return ExportOptions.DEFAULT.withSelect(ids(design, name)).withNeeds(design.topology());
     }
 
     private static List<ElementId> ids(Design design, String name) {

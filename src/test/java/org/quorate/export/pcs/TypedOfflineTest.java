@@ -68,7 +68,7 @@ class TypedOfflineTest {
     }
 
     /// What pcs has words for.
-    private static Designs sayable() {
+    static Designs sayable() {
         return rules(administration(constraints(bundles(cluster()))));
     }
 
@@ -160,7 +160,7 @@ class TypedOfflineTest {
     }
 
     /// What pcs has no words for, one of each kind, and what refers to it.
-    private static Designs unsayable() {
+    static Designs unsayable() {
         return shared(cluster()).with(new Template(Designs.id("tmpl"), "tmpl", AgentName.parse("ocf:pacemaker:Dummy"), Optional.empty(), List.of(), List.of(NvSet.of(Nv.of("priority", "2"))),
                         List.of(), Operations.NONE, Foreign.NONE))
                 .change(Primitive.class, "d", each -> each.withTemplate(Optional.of("tmpl")).withAgent(AgentName.OF_TEMPLATE))

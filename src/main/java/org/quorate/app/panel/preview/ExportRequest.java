@@ -9,7 +9,6 @@ import org.quorate.diff.Hazards;
 import org.quorate.diff.Interruptions;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
-import org.quorate.export.Needs;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.UncheckedHardware;
@@ -74,7 +73,7 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
             return new Exported(nothing, nothing, List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
         }
         ExportOptions targeted = target.map(header::withTarget).orElse(header);
-        ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(Needs.of(design.topology(), part));
+        ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(part).withNeeds(design.topology());
         if (isChangeScript()) {
             Design earlier = baseline.orElse(design);
             Design before = earlier.withTopology(earlier.topology().withOwnAgents(design.topology().ownAgents()));

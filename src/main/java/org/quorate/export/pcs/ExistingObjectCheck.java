@@ -1,0 +1,153 @@
+package org.quorate.export.pcs;
+
+import static org.quorate.export.pcs.XPaths.where;
+import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.agents.RuntimeWriters;
+import org.quorate.cib.XmlElement;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.cib.CibElements;
+import org.quorate.export.pcs.StatedValues.StatedValue;
+import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.export.pcs.command.Step;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Constraint;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Group;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.model.Topology;
+
+/// Writes the start of an [Excerpt], which fails if a selected object exists with other values than the design states.
+/// Its messages have only values of the design, so they cannot show a secret of the cluster.
+final class ExistingObjectCheck {
+
+    private static final String FUNCTIONS = """
+            exists() { object=$1 path=$2; has "$path"; }
+            require() { has "${path}[$2]" || { printf '%s differs from the design. Expected: %s\\n' "$object" "$1" >&2; differs=yes; }; }
+            differs=""";
+    private static final String VERDICT =
+            """
+                    [ -z "$differs" ] || { echo "Use the change script of: quorate diff CIB DESIGN --format pcs" >&2; false; }""";
+
+    private final Topology topology;
+    private final ExportOptions options;
+    private final RuntimeWriters writers;
+    private final Set<ElementId> written = new HashSet<>();
+    private final Set<ElementId> writtenAsXml = new HashSet<>();
+
+    /// @param steps those of the excerpt
+    ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps) {
+        this.topology = topology;
+        this.options = options;
+        writers = new RuntimeWriters(topology);
+        for (Step step : steps) {
+            written.addAll(step.from());
+            if (step instanceof Step.Insert) {
+                writtenAsXml.addAll(step.from());
+            }
+        }
+    }
+
+    void write(CibElements cib, ScriptText text) {
+        List<String> lines = new ArrayList<>();
+        // A node always exists, and the commands set its values.
+        for (XmlElement xml : cib.root().all().filter(each -> !each.name().equals("node") && each.attribute("id").isPresent()).toList()) {
+            cib.origin().apply(xml).filter(written::contains).flatMap(topology::find)
+                    .ifPresent(element -> lines.addAll(comparison(element, xml)));
+        }
+        if (!lines.isEmpty()) {
+            text.line("");
+            text.comment("Compare the objects that already exist");
+            text.lines(FUNCTIONS);
+            lines.forEach(text::line);
+            text.line(VERDICT);
+        }
+    }
+
+    private List<String> comparison(Element element, XmlElement xml) {
+        boolean isSelected = (options.select().isEmpty() || options.select().contains(element.id())) && !options.needs().contains(element
+                .id());
+        List<StatedValue> values = new ArrayList<>(devicesOrSetMembers(element));
+        if (isSelected && !(element instanceof FencingLevel)) {
+            values.addAll(StatedValues.of(xml, (tag, name) -> isSetAtRunTime(element, tag, name)));
+            values.addAll(members(element));
+        }
+        if (values.isEmpty() || (element instanceof LocationConstraint location && location.isLeftByCommand())) {
+            return List.of();
+        }
+        Optional<String> pathOfAnyName = element instanceof Constraint || element instanceof FencingLevel ? RepeatableSteps.path(element)
+                : Optional.empty();
+        String path = pathOfAnyName.orElse(xml.name() + where("id", xml.attribute("id").orElseThrow()));
+        List<String> lines = new ArrayList<>();
+        lines.add("if exists " + ShellQuoting.words(List.of(ConfigurationValues.key("", xml).title(), path)) + "; then");
+        values.forEach(value -> lines.add(INDENTATION + "require " + ShellQuoting.words(List.of(value.label(), value.condition()))));
+        lines.add("fi");
+        return lines;
+    }
+
+    /// Whether operators or an agent change a value on a running cluster.
+    private boolean isSetAtRunTime(Element element, String tag, String name) {
+        return switch (tag) {
+            case "meta_attributes" -> element instanceof Resource
+                    && new SettingOwner(SettingOwner.Kind.RESOURCE, element.name()).settings().contains(name);
+            case "op" -> name.equals(OperatorSettings.ENABLED);
+            case "utilization" -> element instanceof Primitive primitive && writers.writesUtilization(primitive, name);
+            default -> false;
+        };
+    }
+
+    /// Also required of an object that is only needed. No command extends it, so it would leave a new resource out.
+    private static List<StatedValue> devicesOrSetMembers(Element element) {
+        if (element instanceof FencingLevel level) {
+            String devices = String.join(",", level.devices());
+            return List.of(new StatedValue("devices=" + devices, XPaths.isOneOf("devices", List.of(devices))));
+        }
+        if (element instanceof Constraint constraint && !constraint.resourceSets().isEmpty()) {
+            String hasAll = constraint.resources().stream().map(name -> "*/*" + where("id", name)).collect(Collectors.joining(" and "));
+            return List.of(new StatedValue("sets with " + String.join(", ", constraint.resources()), hasAll));
+        }
+        return List.of();
+    }
+
+    private List<StatedValue> members(Element element) {
+        return switch (element) {
+            case Group group -> order(group);
+            case Clone clone -> List.of(onlyChild(clone.child()));
+            case Bundle bundle -> bundle.child().map(ExistingObjectCheck::onlyChild).stream().toList();
+            default -> List.of();
+        };
+    }
+
+    private static StatedValue onlyChild(String name) {
+        return new StatedValue("resource " + name, "not((primitive|group)[@id!=" + XPaths.literal(name) + "])");
+    }
+
+    /// A missing member is no difference, unless cibadmin would append it after one that must follow it.
+    private List<StatedValue> order(Group group) {
+        List<StatedValue> values = new ArrayList<>();
+        for (int index = 1; index < group.members().size(); index++) {
+            String name = group.members().get(index);
+            List<String> earlier = group.members().subList(0, index);
+            String member = "*" + where("id", name);
+            String isEarlier = "[" + XPaths.isOneOf("id", earlier) + "]";
+            String condition = writtenAsXml.contains(group.id()) ? "not(%s[count(preceding-sibling::*%s)<%d])".formatted(member, isEarlier,
+                    index)
+                    : "not(%s/following-sibling::*%s)".formatted(member, isEarlier);
+            values.add(new StatedValue(name + " after " + String.join(", ", earlier), condition));
+        }
+        return values;
+    }
+}
