@@ -329,6 +329,8 @@ class CommandsTest {
         assertThat(run("export", sample, "--format", "crmsh").err()).contains("replaces whole objects");
         assertThat(run("export", sample, "--format", "cib", "--select", "web-1").out()).contains("id=\"web-1\"").doesNotContain("vm-guest1", "rsc_location");
         assertThat(run("export", sample, "--format", "cib", "--select", "resource.web-1", "--with-needs").out()).contains("id=\"web-1\"", "vm-guest1", "web-1-on-guest1");
+        assertThat(run("export", sample, "--format", "pcs", "--select", "web-1", "--with-needs").out())
+                .contains("if exists 'resource web-1'", "vm-guest1").doesNotContain("if exists 'resource vm-guest1'");
         assertThat(run("export", sample, "--format", "cib", "--with-needs").err()).contains("--with-needs applies only together with --select.");
     }
 
