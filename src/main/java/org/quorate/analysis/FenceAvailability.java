@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.FenceFailure.Kind;
 import org.quorate.model.ElementId;
@@ -132,25 +133,25 @@ public final class FenceAvailability {
             return fencing.isEnabled();
         }
         for (Try step : tries(node)) {
-            if (succeeds(step, node, executors, outage)) {
+            if (step.never().isEmpty() && firstUnusable(step, node, executors, outage, false) == null) {
                 return !watchdog.mayTimeOut(step.step().devices()) || outlook(node, executors, outage).possible();
             }
         }
         return false;
     }
 
-    private boolean succeeds(Try step, Node target, Collection<Node> executors, Outage outage) {
+    private @Nullable Use firstUnusable(Try step, Node target, Collection<Node> executors, Outage outage, boolean itself) {
         for (Use use : step.uses()) {
             for (Need need : use.needs()) {
                 if (!need.holds().test(outage)) {
-                    return false;
+                    return use;
                 }
             }
-            if (!use.executors().isEmpty() && executor(use, target, executors, outage, false, Map.of()).isEmpty()) {
-                return false;
+            if (!use.executors().isEmpty() && executor(use, target, executors, outage, itself, Map.of()).isEmpty()) {
+                return use;
             }
         }
-        return step.never().isEmpty();
+        return null;
     }
 
     /// Whether a node can be fenced while nothing else has failed.
@@ -235,21 +236,20 @@ public final class FenceAvailability {
         if (step.never().isPresent()) {
             return step.never();
         }
-        for (Use use : step.uses()) {
-            for (Need need : use.needs()) {
-                if (!need.holds().test(outage)) {
-                    return Optional.of(need.otherwise());
-                }
-            }
-            if (!use.executors().isEmpty() && executor(use, target, executors, outage, itself, Map.of()).isEmpty()) {
-                List<Node> remaining = executors.stream().filter(node -> (itself || !node.equals(target)) && outage.works(node)).toList();
-                List<Node> eligible = remaining.stream().filter(use.executors()::contains).toList();
-                return fencing.device(use.device()).flatMap(device -> routes.failure(device, target, eligible, outage, placement))
-                        .or(() -> Optional.of(eligible.isEmpty() && !remaining.isEmpty() ? FenceFailure.banned(use.device(), remaining)
-                                : FenceFailure.of(Kind.NO_EXECUTOR, use.device())));
+        Use use = firstUnusable(step, target, executors, outage, itself);
+        if (use == null) {
+            return Optional.empty();
+        }
+        for (Need need : use.needs()) {
+            if (!need.holds().test(outage)) {
+                return Optional.of(need.otherwise());
             }
         }
-        return Optional.empty();
+        List<Node> remaining = executors.stream().filter(node -> (itself || !node.equals(target)) && outage.works(node)).toList();
+        List<Node> eligible = remaining.stream().filter(use.executors()::contains).toList();
+        return fencing.device(use.device()).flatMap(device -> routes.failure(device, target, eligible, outage, placement))
+                .or(() -> Optional.of(eligible.isEmpty() && !remaining.isEmpty() ? FenceFailure.banned(use.device(), remaining)
+                        : FenceFailure.of(Kind.NO_EXECUTOR, use.device())));
     }
 
     private Outlook outlook(Node node, List<Try> steps, Collection<Node> executors, Outage outage, boolean itself,

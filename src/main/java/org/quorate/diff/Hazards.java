@@ -15,7 +15,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 import org.quorate.simulate.quorum.QuorumOutlook;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Names;
 
 /// What is dangerous on the way from one design to the other: the only fencing of a node goes, or quorum is lost in between. New
@@ -48,7 +48,7 @@ public final class Hazards {
     }
 
     private static List<String> fenceable(Facts facts) {
-        return NodeFencing.of(facts).rows().stream().filter(row -> row.verdict().isPossible()).map(row -> row.node().name()).toList();
+        return NodeFenceability.ofAll(facts).stream().filter(each -> !each.isImpossible()).map(each -> each.node().name()).toList();
     }
 
     private void fencing(Facts old, Facts now) {

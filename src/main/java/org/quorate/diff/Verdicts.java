@@ -28,7 +28,7 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.quorum.VoteRules;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Ranges;
 
 /// What can be said against one design, each with a key by which it is found again in another one: findings, nodes that cannot be fenced,
@@ -56,7 +56,7 @@ final class Verdicts {
         this.facts = facts;
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
-        NodeFencing.of(facts).rows().stream().filter(row -> !row.verdict().isPossible()).forEach(this::unfenced);
+        NodeFenceability.ofAll(facts).stream().filter(NodeFenceability::isImpossible).forEach(each -> unfenced(each.row()));
         VoteRules.of(facts).refusal()
                 .ifPresent(reason -> all.put(START,
                         new Verdict("Cluster start", Severity.ERROR, "No node comes online. " + reason + ".", 1, List.of())));

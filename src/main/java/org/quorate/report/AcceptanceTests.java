@@ -36,6 +36,7 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.FailureList;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -106,7 +107,9 @@ public final class AcceptanceTests {
     /// Each node once: a wrong address or password shows here, and not when it matters.
     private Optional<AcceptanceTest> fencedByHand() {
         Map<Times, List<String>> alike = new LinkedHashMap<>();
-        List<Node> nodes = review.facts().fencingMatrix().byDevice().filter(row -> row.verdict().isPossible() && !row.isByWatchdogOnly())
+        FencingMatrix matrix = NodeFenceability.matrix(review.facts());
+        List<String> unfenceable = matrix.byDevice().filter(row -> !row.verdict().isPossible()).map(row -> row.node().name()).toList();
+        List<Node> nodes = matrix.byDevice().filter(row -> row.verdict().isPossible() && !row.isByWatchdogOnly())
                 .map(FencingMatrix.ByDevice::node).toList();
         List<Event> losses = nodes.stream().<Event>map(node -> new Event.Fail(Part.of(node.element()))).toList();
         Map<Part, Optional<Times>> byNode = new HashMap<>();
@@ -125,7 +128,7 @@ public final class AcceptanceTests {
         return lines.isEmpty() ? Optional.empty()
                 : Optional.of(new AcceptanceTest(
                         "Every node%s can be fenced"
-                                .formatted(review.unfenceable().isEmpty() ? "" : " except " + Ranges.of(review.unfenceable())),
+                                .formatted(unfenceable.isEmpty() ? "" : " except " + Ranges.of(unfenceable)),
                         List.of(new Stage(
                                 List.of(),
                                 List.of(Deed.command(commands.fence("NODE")),

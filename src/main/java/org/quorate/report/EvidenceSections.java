@@ -22,7 +22,6 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
-import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
@@ -128,7 +127,8 @@ final class EvidenceSections {
     // ---- fencing
 
     Html fencing() {
-        List<FencingMatrix.ByDevice> rows = NodeFencing.of(review.facts()).byDevice().toList();
+        Fenceability all = Fenceability.of(review.facts());
+        List<FencingMatrix.ByDevice> rows = all.matrix().byDevice().toList();
         int ways = Math.clamp(rows.stream().filter(row -> !isUnordered(row)).mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
         Table table = new Table().column("Node", 100 - WIDTHS.get(ways - 1).stream().mapToInt(width -> width).sum());
         List<String> heads = List.of("Tried first", "Tried second", "Tried third", "Tried fourth");
@@ -141,14 +141,13 @@ final class EvidenceSections {
                 .map(similar -> similar.stream().flatMap(List::stream).toList()).toList();
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
-        Map<String, List<FencingMatrix.WithHost>> guests = NodeFencing.of(review.facts()).withHost()
+        Map<String, List<FencingMatrix.WithHost>> guests = all.matrix().withHost()
                 .collect(Collectors.groupingBy(EvidenceSections::ofGuest, LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
                 Html.of("td", Sign.of(Assurance.of(alike.getFirst().verdict())).html(), text)
                         .with("colspan", Integer.toString(ways))));
-        Fenceability all = Fenceability.of(review.facts());
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Fencing"),
                 Html.of("p",
@@ -161,10 +160,8 @@ final class EvidenceSections {
         all.missingFact().ifPresent(text -> section.add(Html.of("p", text)));
         Stream.concat(review.granted().fencing().stream(), delays().stream()).forEach(text -> section.add(Html.of("p", text)));
         if (!more.isEmpty()) {
-            long broken = more.stream().filter(row -> !row.verdict().isPossible()).count();
-            section.add(Html
-                    .of("p", "Not shown: %s, %s.".formatted(Count.of(more.size(), "more node"),
-                            broken == 0 ? "all of which can be fenced" : "of which %d cannot be fenced".formatted(broken)))
+            long fenceable = more.stream().filter(row -> NodeFenceability.of(review.facts(), row.node()).canBeFenced()).count();
+            section.add(Html.of("p", "Not shown: %s, of which %d can be fenced.".formatted(Count.of(more.size(), "more node"), fenceable))
                     .styled("small"));
         }
         return Html.of("section", section);
@@ -247,7 +244,7 @@ final class EvidenceSections {
         cells.add(name(Ranges.of(alike.stream().map(each -> each.node().name()).toList()),
                 row.node().kind().term() + (alike.size() == 1 ? "" : "s") + (isExample ? "; details for " + row.node().name() : "")));
         if (row.ways().isEmpty() || !row.enabled()) {
-            NodeFenceability node = NodeFenceability.of(review.facts(), row);
+            NodeFenceability node = NodeFenceability.of(review.facts(), row.node());
             cells.add(Html.of("td", Sign.of(node.assurance()).html(), node.brief()).with("colspan", Integer.toString(ways)));
             return cells.toArray();
         }

@@ -20,8 +20,7 @@ import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.state.QuorumState;
-import org.quorate.simulate.sweep.NodeFenceability;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -209,8 +208,9 @@ final class FrontPage {
 
     /// The nodes that count as fenceable, although the design does not show that their fencing works.
     private Optional<String> unproven() {
-        List<String> nodes = NodeFencing.of(review.facts()).byDevice().filter(row -> row.verdict().kind() != Verdict.Kind.WORKS)
-                .filter(row -> NodeFenceability.of(review.facts(), row).canBeFenced()).map(row -> row.node().name()).toList();
+        List<String> nodes = Fenceability.of(review.facts()).nodes().stream()
+                .filter(each -> each.canBeFenced() && each.row().verdict().kind() != Verdict.Kind.WORKS).map(each -> each.node().name())
+                .toList();
         return nodes.isEmpty() ? Optional.empty() : Optional.of(Ranges.of(nodes));
     }
 

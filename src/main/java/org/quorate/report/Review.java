@@ -47,7 +47,6 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.quorum.state.QuorumState;
-import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
@@ -293,11 +292,6 @@ public record Review(
         return Wording.doubted(Stream.concat(result().findings().stream(), result().muted().stream().map(CheckResult.Muted::finding))
                 .toList(),
                 rules(), facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
-    }
-
-    /// The nodes that have no way to be fenced although nothing has failed.
-    List<String> unfenceable() {
-        return NodeFencing.of(facts).byDevice().filter(row -> !row.verdict().isPossible()).map(row -> row.node().name()).toList();
     }
 
     /// The resources that do not run although nothing has failed.

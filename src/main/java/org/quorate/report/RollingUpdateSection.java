@@ -13,7 +13,6 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
 import org.quorate.simulate.sweep.EquivalentRemotes;
-import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -68,7 +67,7 @@ final class RollingUpdateSection {
     }
 
     private boolean isEachNodeFenceable() {
-        return review.unfenceable().isEmpty() && Fenceability.of(review.facts()).nodes().stream().allMatch(NodeFenceability::canBeFenced);
+        return NodeFenceability.ofAll(review.facts()).stream().allMatch(NodeFenceability::canBeFenced);
     }
 
     /// In a large cluster, a step names only one moved resource, so consecutive cluster nodes with the same impact share a row.

@@ -12,6 +12,7 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.rules.FindingEntry;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
@@ -68,7 +69,7 @@ final class WorstRisks {
         if (!outage.down().isEmpty() && withoutFailover.containsAll(outage.down())) {
             return true;
         }
-        List<String> unfenceable = hasFencingError ? review.unfenceable() : List.of();
+        List<String> unfenceable = hasFencingError ? Fenceability.of(review.facts()).unfenceable() : List.of();
         return !unfenceable.isEmpty()
                 && outage.outcome(review.fresh()).fenced().stream().anyMatch(fencing -> unfenceable.contains(fencing.node()));
     }

@@ -18,7 +18,6 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Verdict;
 import org.quorate.app.action.Command;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
@@ -27,6 +26,7 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 
 /// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
@@ -104,7 +104,7 @@ class TutorialTest {
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
         assertThat(new Checker(Rules.standard()).check(saved).findings()).isEmpty();
         Fenceability fenceability = Fenceability.of(Facts.of(saved.topology()));
-        assertThat(fenceability.kind()).as("open only for lack of data").isEqualTo(Verdict.Kind.UNKNOWN);
+        assertThat(fenceability.assurance()).as("open only for lack of data").contains(Assurance.HAS_DEVICE);
         assertThat(fenceability.missingFact()).get().asString().contains("power").doesNotContain("cabl");
         GoalMatrix goals = DesignCheck.of(new Checker(Rules.standard()), saved).goals();
         assertThat(goals.verdict()).contains(GoalVerdict.MET);

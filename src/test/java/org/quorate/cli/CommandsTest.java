@@ -477,7 +477,7 @@ class CommandsTest {
                     - {primitive: f2, agent: 'stonith:fence_ipmilan', parameters: {ip: 192.0.2.2, pcmk_host_list: n2}}
                 """;
 
-        assertThat(runWith(design, "sweep", "-").out()).contains("Both nodes can be fenced, unless the BMC or network fails too.");
+        assertThat(runWith(design, "sweep", "-").out()).contains("2 of 2 can be fenced, unless the BMC or network fails too.");
     }
 
     @Test
@@ -492,7 +492,7 @@ class CommandsTest {
                 IMPACT        CAUSED BY ANY OF
                 Quorum lost   h1 + h2; h1 + h3; h2 + h3
                 Stopped: web  h1 + fence-all
-                """, "All 3 nodes can be fenced, 3 of them only under the conditions below.");
+                """, "3 of 3 can be fenced, under 3 conditions.");
         JsonNode json = new ObjectMapper().readTree(runWith(SMALL, "sweep", "-", "--format", "json").out());
         assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"unavailable\":[],\"capacityLeft\":{},"
                 + "\"recovery\":{\"typical\":14.53,\"bound\":109.58}}");
@@ -522,7 +522,7 @@ class CommandsTest {
                 The design has no component that can fail.
 
                 Quorum:   The design has no voting cluster node.
-                Fencing:  The design has no node to fence.
+                Fencing:  No nodes.
                 """);
         assertThat(runWith("quorate: 1\ncluster:\n  nodes:\n    - {node: only}\n", "sweep", "-").out())
                 .contains("Quorum:   1 vote, 1 required.", "0 of 1 single failure leave", "1 causes loss of quorum");

@@ -111,10 +111,11 @@ class PredictionLayoutTest {
                 A failed stop on a guest node fences it; no other service stops.
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
-                Fencing:  All 9 nodes can be fenced.
+                Fencing:  5 of 5 can be fenced.
                           Level 3 of remote1 and remote2 works only if the node is down or
                           hangs, not just unreachable. It requires SBD and a watchdog on those
                           nodes.
+                          4 guest nodes are fenced via the host, and not counted.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
 
                 Use --verbose for the worst failures, fencing levels, sizes and probe counts.

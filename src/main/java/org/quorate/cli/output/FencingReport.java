@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
+import org.quorate.text.Sentence;
 
 /// The fencing matrix, for people and for programs.
 final class FencingReport {
@@ -23,51 +25,35 @@ final class FencingReport {
     private static final int NAMED = 6;
     private static final int MOST_LIMITS = 4;
 
+    private final Fenceability fencing;
     private final FencingMatrix matrix;
 
-    FencingReport(FencingMatrix matrix) {
-        this.matrix = matrix;
+    FencingReport(Fenceability fencing) {
+        this.fencing = fencing;
+        matrix = fencing.matrix();
     }
 
     /// Returns a sentence that names the nodes that cannot be fenced; empty if there are none.
     Optional<String> unfenceable() {
-        return Optional.of(nodes(Verdict.Kind.IMPOSSIBLE)).filter(nodes -> !nodes.isEmpty())
+        return Optional.of(fencing.unfenceable()).filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> Names.listed(nodes, NAMED) + " cannot be fenced.");
     }
 
-    private List<String> nodes(Verdict.Kind kind) {
-        return matrix.rows().stream().filter(row -> row.verdict().kind() == kind).map(row -> row.node().name()).toList();
-    }
-
-    /// Returns how many nodes can be fenced, followed by the fencing levels and devices that have a condition or cannot work.
-    ///
-    /// @param exception a clause on the further failures that prevent fencing
-    List<String> summary(boolean isVerbose, Optional<String> exception) {
-        int all = matrix.rows().size();
-        if (all == 0) {
-            return List.of("The design has no node to fence.");
-        }
-        List<String> unknown = nodes(Verdict.Kind.UNKNOWN);
-        int conditional = nodes(Verdict.Kind.CONDITIONAL).size();
-        int possible = nodes(Verdict.Kind.WORKS).size() + conditional;
+    /// Returns the verdict of the window, followed by the fencing levels and devices that have a condition or cannot work.
+    List<String> summary(boolean isVerbose) {
+        Optional<String> condition = fencing.condition().or(fencing::exception);
         List<String> lines = new ArrayList<>();
-        if (possible + unknown.size() < all) {
-            lines.add("%d of %s cannot be fenced.".formatted(all - possible - unknown.size(), Count.of(all, "node")));
-        } else if (possible > 0) {
-            lines.add((possible < all ? "%d of %d nodes".formatted(possible, all) : all == 1 ? "The node" : all == 2 ? "Both nodes" : "All %d nodes".formatted(all))
-                    + " can be fenced" + (conditional > 0 ? ", %d of them only under the conditions below.".formatted(conditional)
-                            : exception.map(clause -> ", " + clause).orElse("") + "."));
-            exception.filter(_ -> conditional > 0).ifPresent(clause -> lines.add("Fencing works " + clause + "."));
-        }
-        if (!unknown.isEmpty()) {
-            lines.add("The design lacks data to confirm that %s can be fenced.".formatted(Names.listed(unknown, NAMED)));
-        }
+        lines.add(Sentence.capitalised(fencing.headline()) + condition.map(", "::concat).orElse("") + ".");
+        fencing.exception().filter(clause -> !condition.equals(Optional.of(clause)))
+                .ifPresent(clause -> lines.add("Fencing works " + clause + "."));
         List<String> limits = limits();
         int shown = isVerbose || limits.size() <= MOST_LIMITS + 1 ? limits.size() : MOST_LIMITS;
         lines.addAll(limits.subList(0, shown));
         if (shown < limits.size()) {
             lines.add("Use --verbose to list %d more limits.".formatted(limits.size() - shown));
         }
+        fencing.missingFact().ifPresent(lines::add);
+        fencing.guests().ifPresent(lines::add);
         return lines;
     }
 
@@ -97,9 +83,9 @@ final class FencingReport {
 
     private List<String> limits() {
         Map<Limit, List<String>> limits = new LinkedHashMap<>();
-        matrix.byDevice().filter(FencingMatrix.ByDevice::enabled).forEach(row -> row.ways().stream()
+        fencing.nodes().forEach(node -> node.levels().stream()
                 .filter(way -> way.verdict().kind() == Verdict.Kind.CONDITIONAL || !way.verdict().isPossible())
-                .forEach(way -> limits.computeIfAbsent(Limit.of(way), _ -> new ArrayList<>()).add(row.node().name())));
+                .forEach(way -> limits.computeIfAbsent(Limit.of(way), _ -> new ArrayList<>()).add(node.node().name())));
         return limits.entrySet().stream().map(each -> each.getKey().text(each.getValue())).toList();
     }
 

@@ -15,7 +15,6 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.sweep.Fenceability;
-import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -64,7 +63,7 @@ final class SweepText {
             return;
         }
         CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);
-        FencingReport fencing = new FencingReport(NodeFencing.of(facts));
+        FencingReport fencing = new FencingReport(Fenceability.of(facts));
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
         List<Failure> failovers = singles.stream().filter(each -> each.times().flatMap(RecoveryTimes::downtime).isPresent()).toList();
@@ -99,7 +98,7 @@ final class SweepText {
         lasting.text(out);
         out.paragraph();
         out.field("Quorum:   ", quorum.summary());
-        field("Fencing:  ", fencing.summary(out.isVerbose(), Fenceability.of(facts).exception()));
+        field("Fencing:  ", fencing.summary(out.isVerbose()));
         field("Capacity: ", capacity());
         if (out.isVerbose()) {
             field("Sizing:   ", sizing.lines());

@@ -18,7 +18,7 @@ import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.sweep.FencingCase;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.FencingPrediction;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -75,8 +75,7 @@ final class CoverageCheck {
             if (!facts.fencing().isEnabled()) {
                 return Cell.of(Status.NOT_FENCED, "Fencing is disabled for the whole cluster.");
             }
-            if (facts.fencing().isKnown()
-                    && facts.fencingMatrix().row(node.name()).filter(row -> !row.verdict().isPossible()).isPresent()) {
+            if (NodeFenceability.of(facts, node).isImpossible()) {
                 return Cell.of(Status.NOT_FENCED, "No fence device can fence " + node.name() + ".");
             }
             return prediction.clusterActs() ? Cell.of(Status.UNKNOWN, "The simulated cluster has no reason to fence " + node.name() + ".")
@@ -98,7 +97,7 @@ final class CoverageCheck {
         if (fencing.devices().isEmpty() && !facts.fencing().isKnown()) {
             return Cell.of(Status.UNKNOWN, "The fence devices of the cluster are unknown.");
         }
-        List<FencingMatrix.Way> ways = ways(node);
+        List<FencingMatrix.Way> ways = NodeFenceability.of(facts, node).levels();
         Verdict verdict = verdict(ways, fencing).orElse(null);
         if (verdict == null) {
             return Cell.of(Status.UNKNOWN, "The simulation fences " + node.name() + " without any of its fencing levels.");
@@ -108,11 +107,6 @@ final class CoverageCheck {
         return doubt(ways, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
                 .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, level,
                         Optional.of(target.steps().getLast().typical()), explained, unitIsDown, verdict));
-    }
-
-    private List<FencingMatrix.Way> ways(Node node) {
-        return facts.fencingMatrix().row(node.name()).orElse(null) instanceof FencingMatrix.ByDevice row
-                ? NodeFencing.rowOf(facts, row).ways() : List.of();
     }
 
     /// The engine assumes that a level's conditions hold, so the matrix must supply them. Without a device, the watchdog has fenced.

@@ -3,11 +3,10 @@ package org.quorate.compose.hosts;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Verdict;
 import org.quorate.compose.table.Table.Cell;
 import org.quorate.compose.table.Table.State;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Count;
 
 /// Summarises how the machine of a row is fenced.
@@ -25,12 +24,12 @@ final class FencingCell {
             return Cell.readOnly(row.role() == Role.GUEST_NODE ? "By its host" : "", State.INACTIVE);
         }
         Node node = found.get();
-        FencingMatrix.ByDevice coverage = FencingMatrix.rowOf(node, fencing, facts.fencePaths());
+        NodeFenceability answer = NodeFenceability.of(facts, node);
         if (!fencing.isKnown()) {
             return Cell.readOnly("Unknown", State.UNKNOWN);
         } else if (!fencing.isEnabled()) {
             return Cell.readOnly("Disabled", State.ERROR);
-        } else if (coverage.isOfOnlyMember(facts.nodes())) {
+        } else if (!answer.isNeeded()) {
             return Cell.readOnly("Only member", State.INACTIVE);
         } else if (!fencing.isCovered(node)) {
             return Cell.readOnly("Not fenced", State.ERROR);
@@ -39,10 +38,11 @@ final class FencingCell {
             return Cell.readOnly("Wrong BMC", State.ERROR);
         }
         String levels = Count.of(Math.max(1, fencing.levels(node.name()).size()), "level");
-        return switch (coverage.isDegraded() ? Verdict.Kind.CONDITIONAL : coverage.verdict().kind()) {
+        return switch (answer.assurance()) {
             case WORKS -> Cell.readOnly(levels, State.GOOD);
+            case HAS_DEVICE -> Cell.readOnly(levels, State.UNKNOWN);
             case CONDITIONAL -> Cell.readOnly(levels, State.OPEN);
-            case UNKNOWN -> Cell.readOnly(coverage.unconfirmed().isEmpty() ? levels : "Unknown", State.UNKNOWN);
+            case UNKNOWN -> Cell.readOnly("Unknown", State.UNKNOWN);
             case IMPOSSIBLE -> Cell.readOnly("Not fenced", State.ERROR);
         };
     }

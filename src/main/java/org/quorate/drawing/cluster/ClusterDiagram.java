@@ -64,7 +64,7 @@ public final class ClusterDiagram implements LaidOut {
         names = new Abbreviations(nodes.stream().map(ShownNode::name).toList());
         links = new LinkLines(corosync, layout);
         device = DeviceCard.of(facts, layout, links, outage);
-        facts.fencingMatrix().rows().forEach(row -> shields.putIfAbsent(row.node().name(), Shield.of(row, facts)));
+        facts.nodes().all().forEach(node -> shields.putIfAbsent(node.name(), Shield.of(node, facts)));
         step.ifPresent(now -> now.targets().forEach(target -> shields.computeIfPresent(target.fencing().node(),
                 (_, shield) -> shield.at(FencingProgress.of(now, target), target.progress() == Snapshot.Progress.SETTLED))));
         bounds = Stream.concat(layout.bands().stream(), device.stream().map(card -> card.bounds().grown(2)))

@@ -28,7 +28,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.FencingLevel;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -134,7 +134,7 @@ final class FenceLinks {
     }
 
     private Stream<FencingMatrix.ByDevice> rows() {
-        return scene.facts().fencingMatrix().byDevice().map(row -> NodeFencing.rowOf(scene.facts(), row));
+        return NodeFenceability.matrix(scene.facts()).byDevice();
     }
 
     private Optional<Placed> machine(FencingMatrix.ByDevice row, ZoomedArrangement seen) {

@@ -134,7 +134,7 @@ public final class CompactLook implements Look {
 
     private void shield(Placed machine, ZoomedArrangement seen, Pen pen) {
         Optional<Node> node = directory.fencedNode(machine.box()).filter(_ -> seen.detail().hasShield(machine.kind()));
-        node.flatMap(present -> NodeShield.of(machine, present, scene.facts(), directory::fencing)).ifPresent(shield -> {
+        node.flatMap(present -> NodeShield.of(machine, present, scene.facts())).ifPresent(shield -> {
             Rect area = NodeShield.smallArea(machine, seen).moved(-machine.bounds().x(), -machine.bounds().y()).scaled(pen.view().zoom());
             shield.sign(area.x(), area.y(), area.width(), pen);
         });

@@ -40,7 +40,7 @@ public final class HostLook implements Look {
         role.drawHost(pen.width() - placed.box().cabling().width(), Sizes.HOST_HEADER, aside, pen);
         pen.icon(11, 11, 22, role.hostIcon(), role.ink());
         double right = pen.width() - placed.box().cabling().width() - 6;
-        double shield = node.flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
+        double shield = node.flatMap(present -> NodeShield.of(placed, present, scene.facts()))
                 .map(found -> found.draw(pen)).orElse(right);
         names.write(placed, 40, 20, Font.text(14.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read

@@ -73,7 +73,7 @@ public final class MachineLook implements Look {
                 || otherName(placed, role).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
         pen.icon(9, placed.compact() ? middle - 8 : 10, 16, look.vmIcon(), look.ink());
-        Optional<NodeShield> shield = voter.flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
+        Optional<NodeShield> shield = voter.flatMap(node -> NodeShield.of(placed, node, scene.facts()));
         double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
             Crowns.draw(right - 14, middle - 7, 14, pen);

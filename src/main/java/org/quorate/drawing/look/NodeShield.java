@@ -2,9 +2,7 @@ package org.quorate.drawing.look;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.scene.Detail;
@@ -40,14 +38,13 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     private static final int MOST_LEVELS = 4;
 
     /// Guest nodes have no shield, because they are fenced via their host.
-    static Optional<NodeShield> of(Placed card, Node node, Facts facts, Function<Node, FencingMatrix.ByDevice> rows) {
+    static Optional<NodeShield> of(Placed card, Node node, Facts facts) {
         if (node.kind() == Node.Kind.GUEST || card.compact() || (card.kind() != Box.Kind.HOST && card.kind() != Box.Kind.VM)) {
             return Optional.empty();
         }
-        FencingMatrix.ByDevice row = rows.apply(node);
-        List<ElementId> devices = row.ways().stream().flatMap(way -> way.devices().stream()).distinct()
+        List<ElementId> devices = facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
                 .flatMap(name -> facts.fencing().device(name).stream()).map(device -> device.primitive().id()).toList();
-        return Optional.of(new NodeShield(card, Shield.of(row, facts), devices));
+        return Optional.of(new NodeShield(card, Shield.of(node, facts), devices));
     }
 
     /// Returns the shield at a point of a card.
@@ -59,7 +56,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         return facts.nodes().all().stream()
                 .filter(node -> card.id().element().equals(node.machine()) || card.id().element().equals(Optional.of(node.element())))
                 .filter(_ -> card.id().isElement()).findFirst()
-                .flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
+                .flatMap(node -> of(card, node, facts))
                 .filter(found -> found.area(seen).contains(x, y));
     }
 

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.layout.Box;
@@ -30,7 +28,6 @@ import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
-import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.text.Count;
 
 /// Quick answers to what the looks ask of a topology again and again.
@@ -44,7 +41,6 @@ public final class Directory {
     private final Set<String> absent;
     private final List<ElementId> rings;
     private final NetworkColours colours;
-    private final Map<String, FencingMatrix.ByDevice> fencing = new ConcurrentHashMap<>();
     private final Set<String> pinned = new HashSet<>();
     private final Set<String> confined = new HashSet<>();
     private final Map<String, Set<String>> tickets = new HashMap<>();
@@ -72,12 +68,6 @@ public final class Directory {
         topology.all(Tag.class).forEach(tag -> tag.references().forEach(name -> tags.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(tag.name())));
         rings = rings(topology);
         colours = new NetworkColours(topology, coloursNetworks);
-    }
-
-    /// How a cluster node or remote node is fenced.
-    public FencingMatrix.ByDevice fencing(Node node) {
-        return fencing.computeIfAbsent(node.name(),
-                _ -> NodeFencing.rowOf(facts, FencingMatrix.rowOf(node, facts.fencing(), facts.fencePaths())));
     }
 
     public NetworkColours colours() {

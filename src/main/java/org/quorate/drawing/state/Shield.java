@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Token;
@@ -62,19 +63,17 @@ public record Shield(State state, List<Level> levels, String reason) {
         }
     }
 
-    public static Shield of(FencingMatrix.Row row, Facts facts) {
-        Verdict verdict = row.verdict();
-        if (row.isOfOnlyMember(facts.nodes())) {
+    public static Shield of(Node node, Facts facts) {
+        NodeFenceability answer = NodeFenceability.of(facts, node);
+        if (!answer.isNeeded()) {
             return new Shield(State.SINGLE, List.of(), "no other cluster node exists that could fence the member");
         }
-        if (!(row instanceof FencingMatrix.ByDevice node)) {
-            return new Shield(state(Assurance.of(verdict)), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
-        }
-        NodeFenceability answer = NodeFenceability.of(facts, node);
         State state = state(answer.assurance());
-        List<Level> levels =
-                answer.row().ways().stream().filter(_ -> node.enabled()).map(way -> new Level(way, Mark.of(way.verdict(), state))).toList();
-        return new Shield(state, levels, answer.brief());
+        if (node.kind() == Node.Kind.GUEST) {
+            return new Shield(state, List.of(), answer.brief()).ofGuest();
+        }
+        return new Shield(state, answer.levels().stream().map(way -> new Level(way, Mark.of(way.verdict(), state))).toList(), answer
+                .brief());
     }
 
     private static State state(Assurance assurance) {
@@ -95,7 +94,7 @@ public record Shield(State state, List<Level> levels, String reason) {
             case WORKS, SINGLE, AS_HOST, NONE -> state;
         };
         return new Shield(own, List.of(),
-                reason.isEmpty() || own == State.AS_HOST ? "by stopping its VM or container, or by fencing its host" : reason);
+                own == State.NONE || own == State.SINGLE ? reason : "by stopping its VM or container, or by fencing its host");
     }
 
     public Shield at(FencingProgress progress, boolean settled) {

@@ -205,7 +205,7 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
         FenceAvailability fencing = facts.fenceAvailability().withPlacement(condition.placement());
         return node -> node.kind() == Node.Kind.REMOTE
-                && fencing.outlook(node, executors, facts.faultTree().outage(List.of(Part.of(node.element())))).possible();
+                && fencing.canFence(node, executors, facts.faultTree().outage(List.of(Part.of(node.element()))));
     }
 
     /// A shutdown is planned as if the node were gone. What cannot stop on it shows in a standby, which has the same stops.

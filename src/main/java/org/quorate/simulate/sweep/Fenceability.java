@@ -3,40 +3,55 @@ package org.quorate.simulate.sweep;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict.Kind;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Answers "Can every node be fenced?" with one verdict and its words. Guest nodes need no device, so they are not counted.
 ///
-/// @param nodes        the cluster nodes and remote nodes, without the only member of a cluster
-/// @param failedGuests the guest nodes that cannot be fenced
-public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, List<String> failedGuests) {
+/// @param nodes      the cluster nodes and remote nodes, without the only member of a cluster
+/// @param guestNodes the guest nodes, without those of that member
+public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, List<NodeFenceability> guestNodes) {
 
     private static final int MOST_NAMES = 3;
 
     public static Fenceability of(Facts facts) {
-        FencingMatrix matrix = NodeFencing.of(facts);
-        return new Fenceability(matrix,
-                matrix.byDevice().filter(row -> !row.isOfOnlyMember(facts.nodes())).map(row -> NodeFenceability.of(facts, row)).toList(),
-                matrix.withHost().filter(row -> !row.verdict().isPossible() && !row.isOfOnlyMember(facts.nodes()))
-                        .map(row -> row.node().name()).toList());
+        return facts.withoutStatus().keep(Fenceability.class, () -> summarise(facts));
     }
 
-    /// Returns the worst verdict; unknown if there is no node to fence.
-    public Kind kind() {
-        return !failedGuests.isEmpty() ? Kind.IMPOSSIBLE
-                : nodes.stream().map(NodeFenceability::kind).max(Comparator.naturalOrder()).orElse(Kind.UNKNOWN);
+    private static Fenceability summarise(Facts facts) {
+        List<NodeFenceability> all = NodeFenceability.ofAll(facts);
+        // The window calls this in the background, and reads the result in its own thread.
+        all.forEach(NodeFenceability::exceptions);
+        Map<Boolean, List<NodeFenceability>> byGuest =
+                all.stream().filter(NodeFenceability::isNeeded).collect(Collectors.partitioningBy(each -> each.node().kind()
+                        == Node.Kind.GUEST));
+        return new Fenceability(NodeFenceability.matrix(facts),
+                byGuest.getOrDefault(false, List.of()), byGuest.getOrDefault(true, List.of()));
+    }
+
+    /// Returns the worst answer; empty if there is no node to fence.
+    public Optional<Assurance> assurance() {
+        return Stream.concat(nodes.stream(), guestNodes.stream()).map(NodeFenceability::assurance).max(Comparator.naturalOrder());
+    }
+
+    /// Returns the nodes of all kinds that must be fenceable, and are known not to be.
+    public List<String> unfenceable() {
+        return Stream.concat(nodes.stream(), guestNodes.stream()).filter(NodeFenceability::isImpossible).map(each -> each.node().name())
+                .toList();
     }
 
     /// Whether a node lacks a device or a value, or has a level that cannot work.
     public boolean needsSetup() {
-        return nodes.stream().anyMatch(node -> !node.canBeFenced() || node.row().isDegraded());
+        return nodes.stream().anyMatch(node -> !node.canBeFenced() || node.isDegraded());
     }
 
     /// `5 of 5 can be fenced`
@@ -55,11 +70,11 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
 
     /// Returns the words that follow the headline: `unless the BMC fails too`.
     public Optional<String> condition() {
-        List<String> failed = names(node -> node.kind() == Kind.IMPOSSIBLE);
+        List<String> failed = names(NodeFenceability::isImpossible);
         List<String> unconfirmed = names(Fenceability::isUnconfirmed);
-        if (!failed.isEmpty() || !failedGuests.isEmpty()) {
+        if (!unfenceable().isEmpty()) {
             return failed.size() == nodes.size() && !nodes.isEmpty() ? Optional.empty()
-                    : Optional.of("not " + Names.listed(failed.isEmpty() ? failedGuests : failed, 2));
+                    : Optional.of("not " + Names.listed(failed.isEmpty() ? unfenceable() : failed, 2));
         }
         if (!unconfirmed.isEmpty()) {
             return unconfirmed.size() == nodes.size() ? Optional.empty() : Optional.of("unknown for " + Names.listed(unconfirmed, 2));
@@ -80,9 +95,8 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
     /// Returns sentences with every limit, and with the reason why guest nodes are not counted.
     public List<String> details() {
         List<String> sentences = new ArrayList<>();
-        addNames(sentences, "%s cannot be fenced.",
-                Stream.concat(names(node -> node.kind() == Kind.IMPOSSIBLE).stream(), failedGuests.stream()).toList());
-        addNames(sentences, "A fencing level of %s cannot work.", names(node -> node.row().isDegraded()));
+        addNames(sentences, "%s cannot be fenced.", unfenceable());
+        addNames(sentences, "A fencing level of %s cannot work.", names(NodeFenceability::isDegraded));
         addNames(sentences, "Fencing works only if %s.", reasons(Kind.CONDITIONAL));
         for (FencingCase each : FencingCase.values()) {
             addNames(sentences, "If the " + each.noun() + " fails too, %s cannot be fenced.",
@@ -96,8 +110,9 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
 
     /// States once for all nodes which hardware data is missing, and the condition that follows from it.
     public Optional<String> missingFact() {
-        List<String> lacking = NodeFenceability
-                .unknown(nodes.stream().flatMap(node -> node.row().possible().stream()).map(FencingMatrix.Way::verdict).toList());
+        Stream<FencingMatrix.Way> possible =
+                matrix.byDevice().flatMap(row -> row.possible().stream());
+        List<String> lacking = NodeFenceability.unknown(possible.map(FencingMatrix.Way::verdict).toList());
         return lacking.isEmpty() ? Optional.empty()
                 : Optional.of("The design does not specify the %s of the fence devices. Fencing works only if they stay available."
                         .formatted(Names.listed(lacking)));
@@ -117,7 +132,7 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
     }
 
     private static boolean isUnconfirmed(NodeFenceability node) {
-        return node.kind() == Kind.UNKNOWN && !node.canBeFenced();
+        return node.assurance() == Assurance.UNKNOWN;
     }
 
     private List<String> reasons(Kind kind) {
@@ -125,6 +140,6 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
     }
 
     private List<String> names(Predicate<NodeFenceability> which) {
-        return nodes.stream().filter(which).map(node -> node.row().node().name()).toList();
+        return nodes.stream().filter(which).map(node -> node.node().name()).toList();
     }
 }

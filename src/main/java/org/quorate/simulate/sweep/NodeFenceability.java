@@ -1,41 +1,122 @@
 package org.quorate.simulate.sweep;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.FencingMatrix.ByDevice;
+import org.quorate.analysis.FencingMatrix.Row;
+import org.quorate.analysis.FencingMatrix.Way;
+import org.quorate.analysis.FencingMatrix.WithHost;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.analysis.Verdict.Kind;
+import org.quorate.simulate.quorum.NodeLosses;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.text.Count;
 
-/// Whether one cluster node or remote node can be fenced, in the words that every part of the window uses.
-///
-/// @param exceptions the cases in which a node that can be fenced is not
-public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
+/// Answers "Can this node be fenced?" for every picture, table, report and comparison. [Facts#fencingMatrix()] shows a device that fails
+/// with its target as a mere condition. Here, a node counts only if it is fenced after its own failure, as in the goals.
+public final class NodeFenceability {
 
-    /// @param configured the node's row, before or after [NodeFencing] has simulated it
-    public static NodeFenceability of(Facts facts, ByDevice configured) {
+    private final Row row;
+    private final boolean isNeeded;
+    /// Of a guest node; empty for other nodes.
+    private final List<NodeFenceability> hosts;
+    private final Lazy<List<FencingCase>> exceptions;
+
+    private NodeFenceability(Facts facts, Row configured) {
+        hosts = configured instanceof WithHost guest ? guest.hosts().stream().map(host -> of(facts, host)).toList() : List.of();
+        row = switch (configured) {
+            case ByDevice own -> afterOwnFailure(facts, own);
+            case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList());
+        };
+        isNeeded = !row.isOfOnlyMember(facts.nodes());
+        exceptions = new Lazy<>(() -> row instanceof WithHost || isImpossible() ? List.of()
+                : Stream.of(FencingCase.values()).filter(each -> each.prevents(row.node(), facts)).toList());
+    }
+
+    /// Only a guest node needs the whole matrix, so a drawing can ask for its visible nodes.
+    public static NodeFenceability of(Facts facts, Node node) {
         Facts fresh = facts.withoutStatus();
-        ByDevice row = NodeFencing.rowOf(fresh, configured);
-        return new NodeFenceability(row, !row.verdict().isPossible() ? List.of()
-                : fresh.keep(Exceptions.class, row.node(), () -> Exceptions.of(row.node(), fresh)).cases());
+        return fresh.keep(NodeFenceability.class, node, () -> new NodeFenceability(fresh, node.kind() == Node.Kind.GUEST
+                ? fresh.fencingMatrix().withHost().filter(row -> row.node().equals(node)).findFirst().orElseThrow()
+                : FencingMatrix.rowOf(node, fresh.fencing(), fresh.fencePaths())));
     }
 
-    private record Exceptions(List<FencingCase> cases) {
+    /// Returns the answers for all nodes, with the guest nodes last.
+    public static List<NodeFenceability> ofAll(Facts facts) {
+        Facts fresh = facts.withoutStatus();
+        return fresh.fencingMatrix().rows().stream().map(row -> of(fresh, row)).toList();
+    }
 
-        static Exceptions of(Node node, Facts facts) {
-            return new Exceptions(Stream.of(FencingCase.values()).filter(each -> each.prevents(node, facts)).toList());
+    /// Returns the rows of [#ofAll].
+    public static FencingMatrix matrix(Facts facts) {
+        return facts.withoutStatus().keep(FencingMatrix.class, NodeFenceability.class,
+                () -> new FencingMatrix(ofAll(facts).stream().map(NodeFenceability::row).toList()));
+    }
+
+    private static NodeFenceability of(Facts fresh, Row configured) {
+        return fresh.keep(NodeFenceability.class, configured.node(), () -> new NodeFenceability(fresh, configured));
+    }
+
+    private static ByDevice afterOwnFailure(Facts facts, ByDevice row) {
+        Part failed = NodeLosses.part(facts, row.node());
+        // Fencing that needs no running resource works in every placement, and saves the simulation.
+        FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
+        if (!row.verdict().isPossible() || withoutResources.canFence(row.node(), facts.faultTree().outage(List.of(failed)))) {
+            return row;
         }
+        for (FencingPlan.Duty duty : SingleFailures.of(facts).plan(List.of(new Event.Fail(failed))).duties()) {
+            if (duty.target().equals(row.node()) && !duty.isPossible()) {
+                List<Way> ways = row.ways().stream().map(way -> withFailure(way, row.node(), duty.outlook().failed())).toList();
+                return new ByDevice(row.node(), ways, row.enabled(), row.known());
+            }
+        }
+        return row;
     }
 
-    /// A broken level is a condition. So is a rack or site, because one failure is enough there; the other exceptions need two.
-    public Kind kind() {
-        Kind kind = row.verdict().kind();
-        return kind == Kind.WORKS && isLimited() ? Kind.CONDITIONAL : kind;
+    private static Way withFailure(Way way, Node node, List<FenceAvailability.Attempt> attempts) {
+        if (!way.verdict().isPossible()) {
+            return way;
+        }
+        FenceAvailability.Attempt attempt =
+                attempts.stream().filter(each -> each.devices().equals(way.devices())).findFirst().orElse(attempts.getLast());
+        List<Verdict.Reason> reasons = new ArrayList<>(way.verdict().reasons());
+        reasons.add(new Verdict.Reason(Cause.FAILS_WITH_NODE, "if %s fails, %s".formatted(node.name(), attempt.reason().text())));
+        return new Way(way.level(), way.cells(), new Verdict(reasons));
+    }
+
+    public Node node() {
+        return row.node();
+    }
+
+    public Row row() {
+        return row;
+    }
+
+    /// Returns the node's fencing levels, or its devices. Empty for a guest node, and if fencing is disabled.
+    public List<Way> levels() {
+        return row instanceof ByDevice own && own.enabled() ? own.ways() : List.of();
+    }
+
+    /// Returns the further failures that prevent fencing.
+    public List<FencingCase> exceptions() {
+        return exceptions.get();
+    }
+
+    /// False for the only cluster node and its guest nodes, if they cannot be fenced: no other node could recover their resources.
+    public boolean isNeeded() {
+        return isNeeded;
     }
 
     /// Whether a device or watchdog is known to be there for the node. Its power and its cables can still be unknown.
@@ -43,31 +124,45 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
         return Assurance.of(row.verdict()).isConfirmed();
     }
 
-    /// Selects the node's mark. It is [#kind], but missing hardware data hides neither the device nor a known limit.
-    public Assurance assurance() {
-        Assurance own = Assurance.of(row.verdict());
-        return own.isConfirmed() && isLimited() ? Assurance.CONDITIONAL : own;
+    /// Whether the node is known to be unfenceable. If neither this nor [#canBeFenced] holds, the answer is unknown.
+    public boolean isImpossible() {
+        return !row.verdict().isPossible();
     }
 
+    /// Whether the node can be fenced although one of its levels or devices cannot work.
+    public boolean isDegraded() {
+        return row instanceof ByDevice own && own.isDegraded();
+    }
+
+    /// Selects the node's mark. A guest node has the worst one of its hosts.
+    public Assurance assurance() {
+        Assurance own = Assurance.of(row.verdict());
+        if (own.isConfirmed() && isLimited()) {
+            return Assurance.CONDITIONAL;
+        }
+        return hosts.stream().map(NodeFenceability::assurance).max(Comparator.naturalOrder()).orElse(own);
+    }
+
+    /// A broken level is a condition. So is a rack or site, because one failure is enough there; the other exceptions need two.
     private boolean isLimited() {
-        return row.isDegraded() || exceptions.stream().anyMatch(FencingCase::isPlace);
+        return isDegraded() || exceptions().stream().anyMatch(FencingCase::isPlace);
     }
 
     /// Returns the words for a list of nodes, which states [Fenceability#missingFact] once: `has a fence device`.
     public String brief() {
         return switch (assurance()) {
-            case HAS_DEVICE -> exceptions.isEmpty() ? "has a fence device" : text();
+            case HAS_DEVICE -> exceptions().isEmpty() ? "has a fence device" : text();
             case UNKNOWN -> Assurance.limit(row.verdict());
             case WORKS, CONDITIONAL, IMPOSSIBLE -> text();
         };
     }
 
     /// `can be fenced, unless the BMC fails too`
-    public String text() {
+    private String text() {
         if (canBeFenced()) {
             return "can be fenced" + condition(List.of(this)).map(condition -> ", " + condition).orElse("");
         }
-        return row.verdict().isPossible() ? row.verdict().text() : "cannot be fenced: " + String.join("; ", reasons(Kind.IMPOSSIBLE));
+        return isImpossible() ? "cannot be fenced: " + String.join("; ", reasons(Kind.IMPOSSIBLE)) : row.verdict().text();
     }
 
     List<String> reasons(Kind kind) {
@@ -76,7 +171,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
 
     /// Returns the most important limit of some nodes that can be fenced.
     static Optional<String> condition(List<NodeFenceability> nodes) {
-        if (nodes.stream().anyMatch(node -> node.row.isDegraded())) {
+        if (nodes.stream().anyMatch(NodeFenceability::isDegraded)) {
             return Optional.of("but a level cannot work");
         }
         List<String> conditions = nodes.stream().flatMap(node -> node.reasons(Kind.CONDITIONAL).stream()).distinct().toList();
@@ -85,7 +180,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
         }
         // A tick has no condition beside it. The details name the cases that need two failures.
-        boolean works = nodes.stream().allMatch(node -> node.kind() == Kind.WORKS);
+        boolean works = nodes.stream().allMatch(node -> node.assurance() == Assurance.WORKS);
         List<Verdict> verdicts = nodes.stream().map(node -> node.row.verdict()).toList();
         return exception(nodes).filter(_ -> !works).or(() -> unknown(verdicts).stream().findFirst().map(fact -> fact + " unknown"));
     }
@@ -104,7 +199,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
 
     static Optional<String> exception(List<NodeFenceability> nodes) {
         List<String> parts =
-                nodes.stream().flatMap(node -> node.exceptions.stream()).distinct().sorted().map(FencingCase::noun).toList();
+                nodes.stream().flatMap(node -> node.exceptions().stream()).distinct().sorted().map(FencingCase::noun).toList();
         if (parts.isEmpty()) {
             return Optional.empty();
         }

@@ -38,7 +38,7 @@ final class UnfenceableNodes {
     }
 
     private boolean fails(Node target, List<Node> executors, Outage outage) {
-        return !facts.fenceAvailability().outlook(target, executors, outage).possible();
+        return !facts.fenceAvailability().canFence(target, executors, outage);
     }
 
     /// A node whose loss also causes loss of quorum is reported under quorum.

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Verdict.Kind;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
@@ -29,7 +28,7 @@ class FenceabilityTest {
         Fenceability answer = of(Designs.cluster().hosts(5).fenceEach());
 
         assertThat(answer.text()).isEqualTo("5 of 5 can be fenced, unless the BMC fails too");
-        assertThat(answer.kind()).as("the power sources are unknown").isEqualTo(Kind.UNKNOWN);
+        assertThat(answer.assurance()).as("the power sources are unknown").contains(Assurance.HAS_DEVICE);
         assertThat(answer.needsSetup()).isFalse();
         assertThat(answer.details()).anyMatch(sentence -> sentence.startsWith("The design does not specify the power source"));
     }
@@ -50,7 +49,7 @@ class FenceabilityTest {
         Fenceability answer = of(Designs.cluster().nodes(3).fenceEach().remote("r1"));
 
         assertThat(answer.text()).isEqualTo("3 of 4 can be fenced, not r1");
-        assertThat(answer.kind()).isEqualTo(Kind.IMPOSSIBLE);
+        assertThat(answer.assurance()).contains(Assurance.IMPOSSIBLE);
         assertThat(answer.needsSetup()).isTrue();
     }
 
@@ -59,7 +58,7 @@ class FenceabilityTest {
         Fenceability answer = Fenceability.of(Facts.of(Setups.fenced().topology()));
 
         assertThat(answer.text()).isEqualTo("3 of 3 can be fenced, unless the network or rack fails too");
-        assertThat(answer.kind()).isEqualTo(Kind.CONDITIONAL);
+        assertThat(answer.assurance()).contains(Assurance.CONDITIONAL);
     }
 
     @Test
@@ -75,7 +74,7 @@ class FenceabilityTest {
         Fenceability answer = of(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp"));
 
         assertThat(answer.text()).isEqualTo("unknown for 3 nodes");
-        assertThat(answer.kind()).isEqualTo(Kind.UNKNOWN);
+        assertThat(answer.assurance()).contains(Assurance.UNKNOWN);
     }
 
     @Test
@@ -83,7 +82,7 @@ class FenceabilityTest {
         Facts facts = Designs.cluster().hosts(3).fence("kdump", "fence_kdump", "node1", "node2", "node3").facts();
 
         assertThat(Fenceability.of(facts).text()).isEqualTo("0 of 3 can be fenced");
-        assertThat(Shield.of(facts.fencingMatrix().rows().getFirst(), facts).state()).isEqualTo(Shield.State.NONE);
+        assertThat(Shield.of(facts.nodes().all().getFirst(), facts).state()).isEqualTo(Shield.State.NONE);
     }
 
     @Test
@@ -104,7 +103,7 @@ class FenceabilityTest {
 
     @Test
     void withoutNodesToFenceNothingIsPromised() {
-        assertThat(of(Designs.cluster()).kind()).isEqualTo(Kind.UNKNOWN);
+        assertThat(of(Designs.cluster()).assurance()).isEmpty();
         assertThat(of(Designs.cluster().nodes(1)).text()).isEqualTo("not needed for one node");
     }
 
@@ -117,10 +116,10 @@ class FenceabilityTest {
 
         assertThat(Fenceability.of(facts).nodes()).isNotEmpty().allSatisfy(node -> {
             List<String> failing = List.of(Coverage.Failure.values()).stream()
-                    .filter(failure -> coverage.cell(node.row().node(), failure).orElseThrow().status() == Coverage.Status.NOT_FENCED)
+                    .filter(failure -> coverage.cell(node.node(), failure).orElseThrow().status() == Coverage.Status.NOT_FENCED)
                     .map(Enum::name).toList();
             assertThat(node.exceptions()).filteredOn(each -> each != FencingCase.SITE).map(Enum::name).isEqualTo(failing);
-            assertThat(Shield.of(node.row(), facts).reason()).isEqualTo(node.brief());
+            assertThat(Shield.of(node.node(), facts).reason()).isEqualTo(node.brief());
         });
     }
 
@@ -149,7 +148,7 @@ class FenceabilityTest {
                     - {primitive: f2, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.2, pcmk_host_list: n2}}
                 """).design().topology()));
 
-        assertThat(answer.kind()).isEqualTo(Kind.WORKS);
+        assertThat(answer.assurance()).contains(Assurance.WORKS);
         assertThat(answer.text()).isEqualTo("2 of 2 can be fenced");
         assertThat(answer.details()).contains("If the BMC fails too, n1 and n2 cannot be fenced.");
     }

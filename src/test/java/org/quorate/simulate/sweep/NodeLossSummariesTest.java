@@ -66,7 +66,7 @@ class NodeLossSummariesTest {
                 """);
 
         assertThat(facts.fencingMatrix().rows()).allMatch(row -> row.verdict().isPossible());
-        assertThat(NodeFencing.of(facts).rows()).hasSize(3).allMatch(row -> row.verdict().has(Verdict.Cause.FAILS_WITH_NODE));
+        assertThat(NodeFenceability.matrix(facts).rows()).hasSize(3).allMatch(row -> row.verdict().has(Verdict.Cause.FAILS_WITH_NODE));
     }
 
     @ParameterizedTest

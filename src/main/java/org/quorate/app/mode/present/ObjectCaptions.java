@@ -57,8 +57,7 @@ record ObjectCaptions(Facts facts, Placement placement) {
         } else if (node.isClusterNode() && facts.topology().find(node.machine(), VirtualMachine.class).isPresent()) {
             details.add("The cluster does not start, stop or move this VM.");
         }
-        facts.fencingMatrix().rows().stream().filter(row -> row.node().name().equals(node.name())).findFirst()
-                .map(row -> Shield.of(row, facts)).ifPresent(shield -> details.add(fencing(shield)));
+        details.add(fencing(Shield.of(node, facts)));
         return new Caption(node.name() + " · " + RoleWords.of(node, facts, placement), String.join(" ", details));
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.app.panel.fencing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ public final class FencingPanel implements Panel {
     private void show(Fenceability fencing) {
         FencingMatrix matrix = fencing.matrix();
         Map<Node, NodeFenceability> results = new HashMap<>();
-        fencing.nodes().forEach(node -> results.put(node.row().node(), node));
+        fencing.nodes().forEach(node -> results.put(node.node(), node));
         rows = matrix.byDevice().toList();
         List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
         tries = rows.stream().mapToInt(row -> hasLevels(row) ? row.ways().size() : Math.min(1, row.ways().size())).max().orElse(0);
@@ -135,7 +136,7 @@ public final class FencingPanel implements Panel {
         addColumns();
         rows.forEach(row -> add(row, Optional.ofNullable(results.get(row.node()))));
         if (!guests.isEmpty()) {
-            addGuests(guests, results);
+            addGuests(guests, fencing.guestNodes());
         }
         foot.getChildren().setAll(notes(fencing).stream().map(FencingPanel::legend).toList());
         empty.setVisible(false);
@@ -248,7 +249,7 @@ public final class FencingPanel implements Panel {
         table.add(verdict, tries + 1, at);
     }
 
-    private void addGuests(List<FencingMatrix.WithHost> guests, Map<Node, NodeFenceability> results) {
+    private void addGuests(List<FencingMatrix.WithHost> guests, List<NodeFenceability> results) {
         int at = row();
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
         Label target = MatrixName.of(new Label(names, Kinds.icon(Kind.GUEST, 16)), this::names);
@@ -257,12 +258,11 @@ public final class FencingPanel implements Panel {
         if (tries > 0) {
             table.add(Labels.wrapped("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
         }
-        Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
-        Stream<Assurance> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
-                .flatMap(host -> Stream.ofNullable(results.get(host.node()))).map(NodeFenceability::assurance);
-        Assurance assurance = Stream.concat(Stream.of(Assurance.of(worst)), ofHosts).max(Assurance::compareTo).orElseThrow();
-        if (hasResults || !worst.isPossible()) {
-            table.add(verdict(Mark.of(assurance), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
+        Optional<NodeFenceability> worst = results.stream().max(Comparator.comparing(NodeFenceability::assurance));
+        if (hasResults || worst.filter(NodeFenceability::isImpossible).isPresent()) {
+            Label verdict = worst.map(guest -> verdict(Mark.of(guest.assurance()), guest.isImpossible() ? guest.brief() : "as its host, not counted"))
+                    .orElseGet(() -> verdict(Mark.NONE, "not needed"));
+            table.add(verdict, tries + 1, at);
         }
     }
 

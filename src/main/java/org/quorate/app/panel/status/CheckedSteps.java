@@ -3,7 +3,6 @@ package org.quorate.app.panel.status;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.analysis.ClusterSoftware;
-import org.quorate.analysis.Verdict;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.finding.Severity;
@@ -29,8 +28,7 @@ final class CheckedSteps {
 
     static StepState fencing(Fenceability fencing) {
         Destination destination = fencing.needsSetup() ? new Destination.Run(Command.FENCE_ALL) : new Destination.Panel("fencing");
-        String brief = fencing.condition().filter(condition -> fencing.kind() != Verdict.Kind.IMPOSSIBLE || condition.length()
-                <= LONGEST_NAMES)
+        String brief = fencing.condition().filter(condition -> fencing.unfenceable().isEmpty() || condition.length() <= LONGEST_NAMES)
                 .map(condition -> fencing.count() + ", " + condition).orElseGet(fencing::headline);
         return new StepState(Mark.of(fencing), fencing.text(), brief, fencing.details(), destination);
     }

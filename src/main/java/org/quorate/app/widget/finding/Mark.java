@@ -47,7 +47,7 @@ public enum Mark {
     }
 
     public static Mark of(Fenceability fencing) {
-        return fencing.nodes().isEmpty() && fencing.failedGuests().isEmpty() ? NONE : of(fencing.kind());
+        return fencing.assurance().map(worst -> worst == Assurance.HAS_DEVICE ? OPEN : of(worst)).orElse(NONE);
     }
 
     /// An assumed result has no tick.

@@ -18,7 +18,7 @@ import org.quorate.drawing.state.LevelMark;
 import org.quorate.drawing.state.Shield;
 import org.quorate.model.Design;
 import org.quorate.simulate.sweep.Assurance;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.NodeFenceability;
 
 /// A fencing level has the same mark wherever it is shown.
 class OneMarkTest {
@@ -33,9 +33,10 @@ class OneMarkTest {
     void theWatchdogOfARemoteNodeIsOpenInTheMatrixTheDrawingsAndTheDialog() throws Exception {
         Design design = TestWindow.threeNodes();
         Facts facts = Facts.of(design.topology());
-        FencingMatrix.ByDevice row = (FencingMatrix.ByDevice) NodeFencing.of(facts).row("remote1").orElseThrow();
+        FencingMatrix.ByDevice row = (FencingMatrix.ByDevice) NodeFenceability.matrix(facts).row("remote1").orElseThrow();
         assertThat(row.ways()).extracting(way -> Mark.of(way.verdict().kind())).containsExactly(Mark.DONE, Mark.DONE, Mark.OPEN);
-        assertThat(Shield.of(row, facts).levels()).extracting(Shield.Level::mark).containsExactly(Shield.Mark.PLAIN, Shield.Mark.PLAIN,
+        assertThat(Shield.of(row.node(), facts).levels()).extracting(Shield.Level::mark).containsExactly(Shield.Mark.PLAIN,
+                Shield.Mark.PLAIN,
                 Shield.Mark.OPEN);
 
         FencingSetup setup = FencingSetup.of(design, facts);

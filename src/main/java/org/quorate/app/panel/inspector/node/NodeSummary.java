@@ -28,7 +28,6 @@ import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.NodeFenceability;
-import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
@@ -36,7 +35,6 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
-import org.quorate.text.Sentence;
 
 /// The content of a node's sections. Computing it runs the scheduler.
 ///
@@ -61,30 +59,27 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         List<Peer> peers = peers(facts, connections, node);
         String source = connections.source() == Connections.Source.IMPORTED ? "as found" : "predicted";
         String count = node.isClusterNode() ? peers.size() + ", " : peers.isEmpty() ? "not connected, " : "";
-        FencingMatrix.Row row = facts.fencingMatrix().row(node.name()).orElseThrow();
+        NodeFenceability fencing = NodeFenceability.of(facts, node);
         return new NodeSummary(node.name(), facts.origins().cib() ? count + source : "Unknown", peers,
-                row instanceof FencingMatrix.ByDevice own && own.enabled()
-                        ? NodeFencing.rowOf(facts, own).ways().stream().map(way -> level(facts, way)).toList()
-                        : List.of(),
-                row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
-                        : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + fencing(NodeFenceability.of(facts, own)) + "."
-                        : whyNotFenced(row),
+                fencing.levels().stream().map(way -> level(facts, way)).toList(), fencing(fencing),
                 effects(facts, WhatIf.of(facts), node),
                 FoundState.shown(facts).stream().flatMap(state -> state.entries().stream())
                         .filter(entry -> entry.kind().isAboutNodes() && entry.subjects().contains(node.name()))
                         .map(entry -> new FoundEntry(entry.kind(), List.of(node.name()), entry.detail())).toList());
     }
 
-    private static String whyNotFenced(FencingMatrix.Row row) {
-        if (!(row instanceof FencingMatrix.WithHost guest) || guest.hosts().isEmpty()) {
-            return Sentence.capitalised(row.verdict().text()) + ".";
+    private static String fencing(NodeFenceability answer) {
+        String name = answer.node().name();
+        if (!answer.isNeeded()) {
+            return name + " needs no fencing, because the cluster has only one cluster node.";
+        }
+        if (!(answer.row() instanceof FencingMatrix.WithHost guest) || guest.hosts().isEmpty()) {
+            return (answer.assurance() == Assurance.UNKNOWN ? "%s has unconfirmed fencing (%s)." : "%s %s.").formatted(name, answer
+                    .brief());
         }
         List<String> hosts = guest.hosts().stream().filter(host -> !host.verdict().isPossible()).map(host -> host.node().name()).toList();
-        return "Cannot be fenced while %s runs on a host that cannot be fenced: %s.".formatted(guest.vm(), Names.listed(hosts, 3));
-    }
-
-    private static String fencing(NodeFenceability answer) {
-        return answer.assurance() == Assurance.UNKNOWN ? "has unconfirmed fencing (%s)".formatted(answer.brief()) : answer.brief();
+        return hosts.isEmpty() ? "Fenced by stopping %s.".formatted(guest.vm())
+                : "Cannot be fenced while %s runs on a host that cannot be fenced: %s.".formatted(guest.vm(), Names.listed(hosts, 3));
     }
 
     private static List<Peer> peers(Facts facts, Connections connections, Node node) {
