@@ -21,7 +21,7 @@ build_manual() {
     local doc=$work/doc part
     mkdir "$doc"
     cp -r --parents README.md CONTRIBUTING.md docs packaging/README.md samples/*.{yaml,csv} \
-        src/test/resources/agreement/{README.md,found-state.txt} src/main/resources/org/quorate/simulate/safety/exempt-rules.txt \
+        src/test/resources/agreement/{README.md,found-state.txt} \
         src/main/resources/{blueprints,rules,schema,fonts/LICENSE.txt,export/pcs/runner,org/quorate/importing/shell/commands.txt} \
         src/main/resources/{agents/{catalogue,packages,repositories,runtime-values},distribution-defaults,distributions,option-history}.txt "$doc/"
     rm "$doc"/docs/screenshots/{take,configuration.yaml}

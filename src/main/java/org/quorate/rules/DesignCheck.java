@@ -129,6 +129,11 @@ public final class DesignCheck implements CheckedDesign {
     }
 
     @Override
+    public boolean isExempt(Finding finding) {
+        return FixExemption.covers(finding);
+    }
+
+    @Override
     public boolean masks(Finding later) {
         return new MaskedFindings(checker.rules(), facts).contains(later, allFindings());
     }

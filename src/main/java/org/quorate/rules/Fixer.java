@@ -17,7 +17,6 @@ import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
-import org.quorate.simulate.safety.ExemptRules;
 import org.quorate.simulate.safety.Price;
 
 /// Applies remedies one after the other, each to the design that the one before it made: causes first, so that what follows from them needs
@@ -127,7 +126,7 @@ public final class Fixer {
             List<Price> prices = guard.map(each -> each.of(finding, current, changed.get()).prices()).orElse(List.of());
             if (prices.isEmpty()) {
                 applied.add(Correction.of(checker.rules(), finding, chosen.orElseThrow(), current, changed.get()));
-                if (!ExemptRules.cover(finding)) {
+                if (!current.isExempt(finding)) {
                     extendStretch(changed.get());
                 }
                 current = changed.get();

@@ -1,20 +1,18 @@
 package org.quorate.rules;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.quorate.finding.Finding;
-import org.quorate.text.DataFile;
 
-/// Specifies how a finding affects the verdicts of goals. `goal-impact.txt` has the value for each rule.
+/// Specifies how a finding affects the verdicts of goals.
+/// This concerns errors, and the warnings of rules that warn of a failed recovery.
 public enum GoalImpact {
-    /// Predictions show its impact.
+    /// Predictions show its impact. They count the votes, and know the options with which Corosync or Pacemaker refuses to start. They
+    /// try the next fencing level after a failed attempt, and read constraints and options as Pacemaker does.
     SIMULATED,
     /// The same, through [org.quorate.analysis.faults.KnownFaults]. If the finding is accepted, so are the misses that it causes.
     KNOWN_FAULT,
     /// Its resources never work, and neither do their dependents. Without a resource, no service does.
     NEVER_WORKS,
+    /// The recovery is the usual one.
     HARMLESS,
     /// The outcome is unknown if one of its devices or nodes takes part in fencing.
     FENCING,
@@ -24,25 +22,16 @@ public enum GoalImpact {
     NODE_LOSS,
     /// It is unknown whether its resources and their dependents work after an interruption.
     RESTART,
-    /// It is unknown whether they work at all.
+    /// It is unknown whether they work at all. Pacemaker or its tools reject or misread the configuration, or the design does not show
+    /// which resource needs which.
     ANY;
 
-    /// By `RULE` or `RULE:CASE`.
-    static final Map<String, GoalImpact> LISTED = read();
-
-    private static Map<String, GoalImpact> read() {
-        Map<String, GoalImpact> listed = new HashMap<>();
-        for (String line : DataFile.lines(GoalImpact.class, "goal-impact.txt").toList()) {
-            List<String> words = List.of(line.split(" +"));
-            GoalImpact impact = valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT));
-            words.stream().skip(1).forEach(key -> listed.put(key, impact));
-        }
-        return Map.copyOf(listed);
-    }
-
+    /// Returns the impact that the rule declares for the finding's case, or else for all cases.
+    /// The default follows from the letters of the id.
     public static GoalImpact of(Finding finding) {
-        GoalImpact ofRule = LISTED.getOrDefault(finding.rule(), finding.rule().startsWith("FEN-") ? FENCING : ANY);
-        return finding.id().caseId().map(caseId -> LISTED.get(finding.rule() + ":" + caseId)).orElse(ofRule);
+        return Rules.declaration(finding.rule())
+                .flatMap(declared -> finding.id().caseId().map(declared.caseImpacts::get).or(() -> declared.goalImpact))
+                .orElse(finding.rule().startsWith("FEN-") ? FENCING : ANY);
     }
 
     /// Whether the finding is the cause of a service that does not work.

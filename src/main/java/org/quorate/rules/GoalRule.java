@@ -30,14 +30,4 @@ public interface GoalRule extends Rule {
     default Stream<Problem> check(Facts facts) {
         return Stream.empty();
     }
-
-    @Override
-    default RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
-    }
-
-    @Override
-    default Coverage coverage() {
-        return Coverage.NOT_NEEDED;
-    }
 }

@@ -7,7 +7,5 @@ import org.quorate.model.FailureKind;
 public interface OutageRule extends Rule {
 
     /// The kind of failure that causes all its findings. Empty: the hardware among the subjects of a finding has failed.
-    default Optional<FailureKind> failureKind() {
-        return Optional.empty();
-    }
+    Optional<FailureKind> failureKind();
 }

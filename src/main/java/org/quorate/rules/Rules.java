@@ -2,6 +2,7 @@ package org.quorate.rules;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +36,14 @@ public final class Rules {
     private final int builtIn;
     private final List<String> ids;
     private final Map<String, String> idsInAnyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Rule> checksById = new HashMap<>();
     private final Map<String, RulePage> pages = new ConcurrentHashMap<>();
 
     private Rules(List<Rule> checks, List<String> others, int builtIn) {
         this.builtIn = builtIn;
         this.checks = List.copyOf(checks);
         ids = Stream.concat(checks.stream().map(Rule::id), others.stream()).toList();
+        checks.forEach(rule -> checksById.put(rule.id(), rule));
         ids.forEach(id -> idsInAnyCase.putIfAbsent(id, id));
     }
 
@@ -77,6 +80,11 @@ public final class Rules {
                 ids.stream().filter(id -> checks.stream().noneMatch(rule -> rule.id().equals(id))).toList(), builtIn);
     }
 
+    /// Returns the declaration of the built-in rule with this id, if that rule checks designs.
+    static Optional<RuleDeclaration> declaration(String id) {
+        return BUILT_IN.check(id).map(rule -> ((BuiltInRule) rule).declared);
+    }
+
     boolean isCustom(Rule rule) {
         return checks.subList(builtIn, checks.size()).contains(rule);
     }
@@ -88,7 +96,7 @@ public final class Rules {
 
     /// Returns the rule with this id, if it checks designs.
     public Optional<Rule> check(String id) {
-        return checks.stream().filter(rule -> rule.id().equals(id)).findFirst();
+        return Optional.ofNullable(checksById.get(id));
     }
 
     /// Whether a finding that a change removed is only suppressed by one that the change added. It then does not count as fixed.

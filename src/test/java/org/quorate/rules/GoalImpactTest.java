@@ -63,13 +63,13 @@ class GoalImpactTest {
     }
 
     @Test
-    void everyRuleThatCanChangeAVerdictIsListed() {
+    void everyRuleThatCanChangeAVerdictDeclaresItsImpact() {
         Facts empty = Facts.of(Topology.EMPTY);
         List<String> deciding = RULES.checks().stream()
                 .filter(rule -> GoalDoubts.counts(rule, rule.page().severity(), RULES, empty)).map(Rule::id).toList();
 
-        assertThat(GoalImpact.LISTED.keySet()).containsAll(deciding)
-                .allSatisfy(key -> assertThat(RULES.check(key.split(":")[0])).isPresent());
+        assertThat(deciding).isNotEmpty().allSatisfy(
+                id -> assertThat(Rules.declaration(id).orElseThrow().goalImpact).as("goalImpact of %s", id).isPresent());
     }
 
     @Test

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The index of the rules in the docs names every rule. `-Dgolden.update=true` writes it anew.
@@ -21,6 +23,14 @@ class RuleDocsTest {
 
             Quorate has %d rules. %d of them check designs; the exporters enforce the others. Each rule links to a page that explains
             the impact, the fix, and when to accept the finding. `./quorate explain FEN-24` prints the same page.
+            """;
+
+    private static final String EXEMPT_HEAD = """
+
+            ## Fixes that change where resources can run
+
+            | The fix | Rules |
+            | --- | --- |
             """;
 
     @Test
@@ -41,7 +51,23 @@ class RuleDocsTest {
             rules.pages().stream().filter(page -> page.id().startsWith(concern)).sorted(Comparator.comparing(RulePage::id))
                     .map(RuleDocsTest::row).forEach(text::append);
         });
+        text.append(EXEMPT_HEAD);
+        for (FixExemption exemption : FixExemption.values()) {
+            List<String> ids = rules.ids().stream()
+                    .filter(id -> Rules.declaration(id).flatMap(declared -> declared.fixExemption).equals(Optional.of(exemption)))
+                    .sorted().toList();
+            text.append("| %s | %s |\n".formatted(purpose(exemption), String.join(", ", ids)));
+        }
         return text.toString();
+    }
+
+    private static String purpose(FixExemption exemption) {
+        return switch (exemption) {
+            case PROTECTS_DATA -> "Protects data";
+            case LIFTS_LEFTOVER_BAN -> "Lifts a ban or standby that is left over";
+            case LIFTS_REPORTED_BAN -> "Lifts the ban that the finding reports";
+            case REPAIRS_NODE -> "Repairs a remote or guest node";
+        };
     }
 
     private static String row(RulePage page) {

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class RulesTest {
     void everyRuleClassIsInACatalogue() {
         Set<String> written = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("org.quorate.rules").stream()
-                .filter(each -> each.isAssignableTo(Rule.class) && !each.isInterface())
+                .filter(each -> each.isAssignableTo(Rule.class) && !each.getModifiers().contains(JavaModifier.ABSTRACT))
                 .map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
         assertThat(RULES.checks()).extracting(rule -> rule.getClass().getName()).containsExactlyInAnyOrderElementsOf(written);
     }
@@ -74,10 +75,22 @@ class RulesTest {
     @MethodSource("checks")
     void itemsOfAPageAreSelectedByCasesOfItsRule(Rule rule) throws IOException {
         Class<?> selector = rule.id().equals("GOAL-01") ? CauseCase.class : rule.getClass();
-        String source = Files.readString(Path.of("src/main/java", selector.getName().replace('.', '/') + ".java"));
+        String source = sourceWithoutDeclaration(selector);
         assertThat(rule.page().markdown()).doesNotContain("\n- \"", "<!--");
         assertThat(rule.page().sections().values().stream().flatMap(section -> new PageSection(section).caseIds().stream()))
                 .allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
+    }
+
+    @ParameterizedTest
+    @MethodSource("checks")
+    void declaredCasesExist(BuiltInRule rule) throws IOException {
+        String source = sourceWithoutDeclaration(rule.getClass());
+        assertThat(rule.declared.caseImpacts.keySet()).allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
+    }
+
+    private static String sourceWithoutDeclaration(Class<?> type) throws IOException {
+        String source = Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
+        return source.replaceFirst("super\\(declare\\([^;]*;", "");
     }
 
     @Test

@@ -15,23 +15,19 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.text.Names;
 
-final class Cap01RoomAfterLoss implements Rule {
+final class Cap01RoomAfterLoss extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-01";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Cap01RoomAfterLoss() {
+        super(declare("CAP-01").missingData(MissingData.CAPACITY).coverage(Coverage.NOT_NEEDED).warnsOfFailedRecovery()
+                .goalImpact(GoalImpact.NODE_LOSS).traits(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY));
     }
 
     /// Without a placement strategy, a prediction starts resources that do not fit.
@@ -41,23 +37,8 @@ final class Cap01RoomAfterLoss implements Rule {
     }
 
     @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.CAPACITY;
-    }
-
-    @Override
     public Optional<String> missing(Facts facts) {
         return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY);
     }
 
     @Override

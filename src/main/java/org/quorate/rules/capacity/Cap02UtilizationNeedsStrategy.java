@@ -8,23 +8,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Cap02UtilizationNeedsStrategy implements Rule {
+final class Cap02UtilizationNeedsStrategy extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-02";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NONE;
+    Cap02UtilizationNeedsStrategy() {
+        super(declare("CAP-02").coverage(Coverage.NONE));
     }
 
     @Override

@@ -10,15 +10,15 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.capacity.MeasuredCapacity;
 import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
-final class Cap03HostsDeclareWhatIsAsked implements Rule {
+final class Cap03HostsDeclareWhatIsAsked extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-03";
+    Cap03HostsDeclareWhatIsAsked() {
+        super(declare("CAP-03").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -4,15 +4,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
-final class Cap04GuestsDeclareWhatIsAsked implements Rule {
+final class Cap04GuestsDeclareWhatIsAsked extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-04";
+    Cap04GuestsDeclareWhatIsAsked() {
+        super(declare("CAP-04").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -6,14 +6,13 @@ import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Cap05GuestWithinItsMachine implements Rule {
+final class Cap05GuestWithinItsMachine extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-05";
+    Cap05GuestWithinItsMachine() {
+        super(declare("CAP-05"));
     }
 
     @Override

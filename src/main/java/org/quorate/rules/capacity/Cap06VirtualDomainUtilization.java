@@ -12,27 +12,17 @@ import org.quorate.analysis.capacity.MeasuredCapacity.Reading;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
-final class Cap06VirtualDomainUtilization implements Rule {
+final class Cap06VirtualDomainUtilization extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-06";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NONE;
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Cap06VirtualDomainUtilization() {
+        super(declare("CAP-06").coverage(Coverage.NONE).warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

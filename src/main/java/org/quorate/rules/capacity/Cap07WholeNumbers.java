@@ -9,14 +9,14 @@ import org.quorate.model.Numbers;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Cap07WholeNumbers implements Rule {
+final class Cap07WholeNumbers extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-07";
+    Cap07WholeNumbers() {
+        super(declare("CAP-07").goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -7,9 +7,9 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.Reason;
@@ -17,11 +17,10 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Asks the scheduler itself whether what finds no room finds it when it is placed first.
-final class Cap08PlacedFirst implements Rule {
+final class Cap08PlacedFirst extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-08";
+    Cap08PlacedFirst() {
+        super(declare("CAP-08"));
     }
 
     @Override

@@ -6,17 +6,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Cap09MigrationStorm implements Rule {
+final class Cap09MigrationStorm extends BuiltInRule {
 
     private static final int MANY = 4;
 
-    @Override
-    public String id() {
-        return "CAP-09";
+    Cap09MigrationStorm() {
+        super(declare("CAP-09"));
     }
 
     @Override

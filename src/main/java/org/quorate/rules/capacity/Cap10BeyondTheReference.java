@@ -1,26 +1,19 @@
 package org.quorate.rules.capacity;
 
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Cap10BeyondTheReference implements Rule {
+final class Cap10BeyondTheReference extends BuiltInRule {
 
     private static final int GUESTS = 64;
     private static final int NODES = 16;
 
-    @Override
-    public String id() {
-        return "CAP-10";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.GENERAL_ADVICE);
+    Cap10BeyondTheReference() {
+        super(declare("CAP-10").traits(Trait.GENERAL_ADVICE));
     }
 
     @Override

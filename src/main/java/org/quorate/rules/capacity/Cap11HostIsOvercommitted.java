@@ -16,30 +16,19 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 
 /// Adds up the virtual machines of known size on each host, where the scheduler places them.
-final class Cap11HostIsOvercommitted implements Rule {
+final class Cap11HostIsOvercommitted extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "CAP-11";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NONE;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.CAPACITY;
+    Cap11HostIsOvercommitted() {
+        super(declare("CAP-11").missingData(MissingData.CAPACITY).coverage(Coverage.NONE));
     }
 
     /// A virtual machine without a size does not count as empty.

@@ -3,7 +3,6 @@ package org.quorate.rules.domains;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -12,6 +11,7 @@ import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
@@ -25,37 +25,12 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
-final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
+final class Dom01QuorumSurvivesDomain extends BuiltInRule implements RequirementRule, OutageRule {
 
-    @Override
-    public String id() {
-        return "DOM-01";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.andCorosync();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.QUORUM;
-    }
-
-    /// Without quorum, nothing is fenced or recovered after the failure of the domain.
-    @Override
-    public Set<Trait> suppresses() {
-        return Set.of(Trait.FENCING_METHOD, Trait.NO_FAILOVER_NODE);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADVISED);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.FAILURE_DOMAINS;
+    Dom01QuorumSurvivesDomain() {
+        // Without quorum, nothing is fenced or recovered after the failure of the domain.
+        super(declare("DOM-01").inputs(RequiredInputs.ANY_FILE.andCorosync()).missingData(MissingData.FAILURE_DOMAINS)
+                .coverage(Coverage.QUORUM).traits(Trait.ADVISED).suppresses(Trait.FENCING_METHOD, Trait.NO_FAILOVER_NODE));
     }
 
     @Override

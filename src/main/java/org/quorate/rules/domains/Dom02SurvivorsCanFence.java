@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -14,6 +13,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
@@ -25,21 +25,10 @@ import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.reach.RemotesAtRisk;
 import org.quorate.text.Ranges;
 
-final class Dom02SurvivorsCanFence implements OutageRule {
+final class Dom02SurvivorsCanFence extends BuiltInRule implements OutageRule {
 
-    @Override
-    public String id() {
-        return "DOM-02";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.FENCING;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD, Trait.ADVISED);
+    Dom02SurvivorsCanFence() {
+        super(declare("DOM-02").coverage(Coverage.FENCING).traits(Trait.FENCING_METHOD, Trait.ADVISED));
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
@@ -23,31 +24,11 @@ import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.quorum.QuorumOutlook;
 
-final class Dom03TwoSitesNeedThird implements RequirementRule, OutageRule {
+final class Dom03TwoSitesNeedThird extends BuiltInRule implements RequirementRule, OutageRule {
 
-    @Override
-    public String id() {
-        return "DOM-03";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.andCorosync();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.QUORUM;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADVISED);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.FAILURE_DOMAINS;
+    Dom03TwoSitesNeedThird() {
+        super(declare("DOM-03").inputs(RequiredInputs.ANY_FILE.andCorosync()).missingData(MissingData.FAILURE_DOMAINS)
+                .coverage(Coverage.QUORUM).traits(Trait.ADVISED));
     }
 
     @Override

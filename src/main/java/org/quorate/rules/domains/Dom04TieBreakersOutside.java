@@ -5,20 +5,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.SharedVolume;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Dom04TieBreakersOutside implements Rule {
+final class Dom04TieBreakersOutside extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "DOM-04";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.andCorosync();
+    Dom04TieBreakersOutside() {
+        super(declare("DOM-04").inputs(RequiredInputs.ANY_FILE.andCorosync()));
     }
 
     @Override

@@ -12,25 +12,19 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.text.Names;
 
-final class Dom05ReplicasOnDifferentHosts implements Rule {
+final class Dom05ReplicasOnDifferentHosts extends BuiltInRule {
 
     private static final int NAMED = 4;
 
-    @Override
-    public String id() {
-        return "DOM-05";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Dom05ReplicasOnDifferentHosts() {
+        super(declare("DOM-05").coverage(Coverage.NOT_NEEDED));
     }
 
     @Override

@@ -6,22 +6,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// DOM-05 speaks of replicas that may even be on one host.
-final class Dom06ReplicasInDifferentRacks implements Rule {
+final class Dom06ReplicasInDifferentRacks extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "DOM-06";
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.FAILURE_DOMAINS;
+    Dom06ReplicasInDifferentRacks() {
+        super(declare("DOM-06").missingData(MissingData.FAILURE_DOMAINS));
     }
 
     @Override

@@ -1,26 +1,20 @@
 package org.quorate.rules.domains;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 
-final class Dom07HostsInSeveralDomains implements OutageRule {
+final class Dom07HostsInSeveralDomains extends BuiltInRule implements OutageRule {
 
-    @Override
-    public String id() {
-        return "DOM-07";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE, Trait.ONE_PLACE);
+    Dom07HostsInSeveralDomains() {
+        super(declare("DOM-07").traits(Trait.NO_FAILOVER_NODE, Trait.ONE_PLACE));
     }
 
     @Override

@@ -6,30 +6,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.text.Ranges;
 
-final class Dom08VotersOnOneHypervisor implements Rule {
+final class Dom08VotersOnOneHypervisor extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "DOM-08";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.andCorosync();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.QUORUM;
+    Dom08VotersOnOneHypervisor() {
+        super(declare("DOM-08").inputs(RequiredInputs.ANY_FILE.andCorosync()).coverage(Coverage.QUORUM));
     }
 
     @Override

@@ -12,18 +12,17 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.fencing.PowerCords;
 import org.quorate.simulate.fencing.PowerSources;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Dom09SuppliesOnTwoFeeds implements Rule {
+final class Dom09SuppliesOnTwoFeeds extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "DOM-09";
+    Dom09SuppliesOnTwoFeeds() {
+        super(declare("DOM-09"));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.domains;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -11,20 +10,14 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Dom10FallbackIsIndependent implements Rule {
+final class Dom10FallbackIsIndependent extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "DOM-10";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
+    Dom10FallbackIsIndependent() {
+        super(declare("DOM-10").traits(Trait.FENCING_METHOD));
     }
 
     @Override

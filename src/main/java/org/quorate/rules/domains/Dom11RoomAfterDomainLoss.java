@@ -2,7 +2,6 @@ package org.quorate.rules.domains;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
@@ -12,23 +11,20 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.text.Names;
 
-final class Dom11RoomAfterDomainLoss implements OutageRule {
+final class Dom11RoomAfterDomainLoss extends BuiltInRule implements OutageRule {
 
-    @Override
-    public String id() {
-        return "DOM-11";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Dom11RoomAfterDomainLoss() {
+        super(declare("DOM-11").missingData(MissingData.CAPACITY).coverage(Coverage.NOT_NEEDED).warnsOfFailedRecovery()
+                .goalImpact(GoalImpact.NODE_LOSS).traits(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY, Trait.ADVISED));
     }
 
     /// Without a placement strategy, a prediction starts resources that do not fit.
@@ -38,23 +34,8 @@ final class Dom11RoomAfterDomainLoss implements OutageRule {
     }
 
     @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.CAPACITY;
-    }
-
-    @Override
     public Optional<String> missing(Facts facts) {
         return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY, Trait.ADVISED);
     }
 
     @Override

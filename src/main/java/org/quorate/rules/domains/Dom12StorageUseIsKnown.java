@@ -17,38 +17,22 @@ import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.VolumeUse;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Reports the missing links between resources and shared storage, without which the impact of a storage failure is unknown.
-final class Dom12StorageUseIsKnown implements Rule {
+final class Dom12StorageUseIsKnown extends BuiltInRule {
 
     private static final int NAMED = 3;
     private static final Pattern BLOCK_PROTOCOL = Pattern.compile("(?i)iscsi|fc|fcoe|fibre ?channel|nvme\\S*|sas");
     private static final Pattern FILE_PROTOCOL = Pattern.compile("(?i)nfs ?v?[\\d.]*|smb|cifs");
 
-    @Override
-    public String id() {
-        return "DOM-12";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.GENERAL_ADVICE);
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.FAILURE_DOMAINS;
+    Dom12StorageUseIsKnown() {
+        super(declare("DOM-12").missingData(MissingData.FAILURE_DOMAINS).coverage(Coverage.NOT_NEEDED).traits(Trait.GENERAL_ADVICE));
     }
 
     /// An imported cluster has no hardware at all.

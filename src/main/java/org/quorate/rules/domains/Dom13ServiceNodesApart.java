@@ -3,7 +3,6 @@ package org.quorate.rules.domains;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -12,26 +11,21 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Names;
 
 /// RES-28 reports a service with one node, DOM-07 the rack of a VM, and DOM-01 a rack or switch that all cluster nodes need.
-final class Dom13ServiceNodesApart implements OutageRule {
+final class Dom13ServiceNodesApart extends BuiltInRule implements OutageRule {
 
     private static final int NAMED = 4;
 
     private record Confined(Resource service, List<Node> nodes, List<FailureDomain> shared) {}
 
-    @Override
-    public String id() {
-        return "DOM-13";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE, Trait.ADVISED);
+    Dom13ServiceNodesApart() {
+        super(declare("DOM-13").traits(Trait.NO_FAILOVER_NODE, Trait.ADVISED));
     }
 
     @Override

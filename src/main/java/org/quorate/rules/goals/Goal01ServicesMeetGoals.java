@@ -15,17 +15,19 @@ import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
-import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
@@ -33,11 +35,10 @@ import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.text.Ranges;
 
-final class Goal01ServicesMeetGoals implements GoalRule {
+final class Goal01ServicesMeetGoals extends BuiltInRule implements GoalRule {
 
-    @Override
-    public String id() {
-        return GoalMiss.RULE;
+    Goal01ServicesMeetGoals() {
+        super(declare("GOAL-01").inputs(RequiredInputs.ANY_FILE.only()).coverage(Coverage.NOT_NEEDED));
     }
 
     @Override

@@ -7,20 +7,22 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingTarget;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 
-final class Goal02ScenariosPass implements GoalRule {
+final class Goal02ScenariosPass extends BuiltInRule implements GoalRule {
 
-    @Override
-    public String id() {
-        return ScenarioVerdict.RULE;
+    Goal02ScenariosPass() {
+        super(declare("GOAL-02").inputs(RequiredInputs.ANY_FILE.only()).coverage(Coverage.NOT_NEEDED));
     }
 
     @Override

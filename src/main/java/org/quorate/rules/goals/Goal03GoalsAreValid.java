@@ -16,11 +16,11 @@ import org.quorate.model.Element;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.Tag;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMiss;
@@ -30,21 +30,10 @@ import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
-final class Goal03GoalsAreValid implements Rule {
+final class Goal03GoalsAreValid extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "GOAL-03";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Goal03GoalsAreValid() {
+        super(declare("GOAL-03").inputs(RequiredInputs.ANY_FILE.only()).coverage(Coverage.NOT_NEEDED));
     }
 
     /// Goals are not part of the facts.

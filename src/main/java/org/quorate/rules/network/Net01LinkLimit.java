@@ -5,18 +5,18 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Net01LinkLimit implements Rule {
+final class Net01LinkLimit extends BuiltInRule {
 
     /// Source: corosync exec/coroparse.c ("interface ring number %d is bigger than allowed maximum %d")
     private static final int LAST = 7;
 
-    @Override
-    public String id() {
-        return "NET-01";
+    Net01LinkLimit() {
+        super(declare("NET-01").goalImpact(GoalImpact.ANY).caseImpact(GoalImpact.SIMULATED, "link-count"));
     }
 
     @Override

@@ -3,26 +3,20 @@ package org.quorate.rules.network;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Links;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Net02SameLinksEverywhere implements Rule {
+final class Net02SameLinksEverywhere extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-02";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADDRESSES);
+    Net02SameLinksEverywhere() {
+        super(declare("NET-02").goalImpact(GoalImpact.ANY).traits(Trait.ADDRESSES));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.network;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -10,19 +9,14 @@ import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net03OneFamilyPerLink implements Rule {
+final class Net03OneFamilyPerLink extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-03";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADDRESSES);
+    Net03OneFamilyPerLink() {
+        super(declare("NET-03").goalImpact(GoalImpact.NEVER_WORKS).traits(Trait.ADDRESSES));
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -15,20 +14,15 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Net04AddressesUnique implements Rule {
+final class Net04AddressesUnique extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-04";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADDRESSES);
+    Net04AddressesUnique() {
+        super(declare("NET-04").goalImpact(GoalImpact.ANY).traits(Trait.ADDRESSES));
     }
 
     @Override

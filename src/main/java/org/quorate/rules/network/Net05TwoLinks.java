@@ -13,35 +13,24 @@ import org.quorate.analysis.addresses.PortBond;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Network;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Net05TwoLinks implements Rule {
+final class Net05TwoLinks extends BuiltInRule {
 
     private static final int NAMED = 3;
     private static final String IMPACT = "Without bonding, one failed cable or switch splits the cluster.";
 
-    @Override
-    public String id() {
-        return "NET-05";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net05TwoLinks() {
+        super(declare("NET-05").missingData(MissingData.ADDRESSES).coverage(Coverage.WARNINGS));
     }
 
     @Override
     public Set<Trait> traits(Problem problem) {
         return problem.subjects().isEmpty() ? Set.of(Trait.SINGLE_LINK, Trait.GENERAL_ADVICE) : Set.of(Trait.SINGLE_LINK);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.ADDRESSES;
     }
 
     @Override

@@ -15,37 +15,21 @@ import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net06LinksApart implements Rule {
+final class Net06LinksApart extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-06";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.LINK_NETWORKS;
+    Net06LinksApart() {
+        super(declare("NET-06").missingData(MissingData.LINK_NETWORKS).coverage(Coverage.WARNINGS).traits(Trait.CABLES));
     }
 
     @Override
     public Optional<String> missing(Facts facts) {
         boolean known = IntStream.range(0, facts.links().count()).allMatch(link -> facts.links().network(link).isPresent());
         return known ? Optional.empty() : Optional.of("The design does not specify the network of each corosync link.");
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.CABLES);
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -20,21 +21,15 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.cause.GoalCause;
 
-final class Net07TokenFitsGoal implements RequirementRule {
+final class Net07TokenFitsGoal extends BuiltInRule implements RequirementRule {
 
     private static final int LONG = 10_000;
 
     /// Other kinds of failure cost a node only where redundancy is missing, which the simulation decides.
     private static final List<FailureKind> NODE_LOSSES = List.of(FailureKind.HOST, FailureKind.RACK, FailureKind.SITE, FailureKind.NODES);
 
-    @Override
-    public String id() {
-        return "NET-07";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Net07TokenFitsGoal() {
+        super(declare("NET-07").coverage(Coverage.NOT_NEEDED));
     }
 
     @Override

@@ -4,15 +4,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Totem;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Net08ConsensusAboveToken implements Rule {
+final class Net08ConsensusAboveToken extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-08";
+    Net08ConsensusAboveToken() {
+        super(declare("NET-08").goalImpact(GoalImpact.NODE_LOSS));
     }
 
     @Override

@@ -13,14 +13,13 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net09Latency implements Rule {
+final class Net09Latency extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-09";
+    Net09Latency() {
+        super(declare("NET-09"));
     }
 
     @Override

@@ -2,23 +2,17 @@ package org.quorate.rules.network;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Net10TokenLimit implements Rule {
+final class Net10TokenLimit extends BuiltInRule {
 
     private static final int LIMIT = 300_000;
 
-    @Override
-    public String id() {
-        return "NET-10";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net10TokenLimit() {
+        super(declare("NET-10").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -6,25 +6,20 @@ import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Net11Encryption implements Rule {
+final class Net11Encryption extends BuiltInRule {
 
     private static final Edit ENCRYPT = Remedy.setTotemOption("crypto_cipher", "aes256").then(Remedy.setTotemOption("crypto_hash", "sha256"));
     private static final Edit PLAIN = Remedy.removeTotemOption("crypto_cipher").then(Remedy.removeTotemOption("crypto_hash"))
             .then(Remedy.removeTotemOption("secauth"));
 
-    @Override
-    public String id() {
-        return "NET-11";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net11Encryption() {
+        super(declare("NET-11").coverage(Coverage.WARNINGS).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

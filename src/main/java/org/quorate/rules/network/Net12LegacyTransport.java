@@ -13,11 +13,11 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net12LegacyTransport implements Rule {
+final class Net12LegacyTransport extends BuiltInRule {
 
     static final Edit USE_KNET = Edit.of("Use knet", design -> Changes.corosync(withNodeIds(design),
             corosync -> corosync.withTransport(Optional.empty())));
@@ -29,14 +29,8 @@ final class Net12LegacyTransport implements Rule {
                 .map(node -> node.withNodeId(Optional.of(ids.get(node.id())))).toList()).apply(design);
     }
 
-    @Override
-    public String id() {
-        return "NET-12";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net12LegacyTransport() {
+        super(declare("NET-12").coverage(Coverage.WARNINGS));
     }
 
     @Override

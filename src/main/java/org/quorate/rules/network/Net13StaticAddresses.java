@@ -14,16 +14,15 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Port;
 import org.quorate.model.Topology;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Net13StaticAddresses implements Rule {
+final class Net13StaticAddresses extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-13";
+    Net13StaticAddresses() {
+        super(declare("NET-13"));
     }
 
     @Override

@@ -10,17 +10,16 @@ import org.quorate.analysis.Flow;
 import org.quorate.analysis.FlowSheet;
 import org.quorate.analysis.ListeningPorts;
 import org.quorate.model.Network;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// Source: firewalld's service high-availability
-final class Net14OpenPorts implements Rule {
+final class Net14OpenPorts extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-14";
+    Net14OpenPorts() {
+        super(declare("NET-14"));
     }
 
     @Override

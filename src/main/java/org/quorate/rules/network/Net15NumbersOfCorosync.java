@@ -2,28 +2,22 @@ package org.quorate.rules.network;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Unread;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Net15NumbersOfCorosync implements Rule {
+final class Net15NumbersOfCorosync extends BuiltInRule {
 
     private static final Pattern SPACED = Pattern.compile("[0-9]{1,3}([ _'][0-9]{3})+|[0-9]+");
 
-    @Override
-    public String id() {
-        return "NET-15";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Net15NumbersOfCorosync() {
+        super(declare("NET-15").goalImpact(GoalImpact.SIMULATED).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -20,12 +20,13 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Net16AddressesInTheirNetwork implements Rule {
+final class Net16AddressesInTheirNetwork extends BuiltInRule {
 
     static final String RESERVED = "reserved";
     static final String NO_NETWORK = "no-network";
@@ -34,19 +35,9 @@ final class Net16AddressesInTheirNetwork implements Rule {
     static final String OTHER_INTERFACE = "other-interface";
     static final String MONITORED_INTERFACE = "monitored-interface";
 
-    @Override
-    public String id() {
-        return "NET-16";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only(ClusterPart.NODES);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADDRESSES);
+    Net16AddressesInTheirNetwork() {
+        super(declare("NET-16").inputs(RequiredInputs.ANY_FILE.only(ClusterPart.NODES)).goalImpact(GoalImpact.ANY)
+                .caseImpact(GoalImpact.KNOWN_FAULT, FLOATING, INTERFACE, MONITORED_INTERFACE).traits(Trait.ADDRESSES));
     }
 
     @Override

@@ -8,12 +8,12 @@ import org.quorate.model.Cluster;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// A file of corosync 2 can say `ringnumber` and `rrp_mode` where corosync 3 reads `linknumber` and `link_mode` alone.
-final class Net17LinksByTheirNumber implements Rule {
+final class Net17LinksByTheirNumber extends BuiltInRule {
 
     private static final Pattern RING = Pattern.compile("(?m)^([ \\t]*)ringnumber(?=[ \\t]*:)");
     private static final Pattern LINK = Pattern.compile("(?m)^[ \\t]*linknumber[ \\t]*:");
@@ -24,14 +24,8 @@ final class Net17LinksByTheirNumber implements Rule {
     private static final Edit USE_ALL = Edit.of("Replace rrp_mode with link_mode",
             design -> Changes.totemOption(Changes.totemOption(design, "rrp_mode", Optional.empty()), "link_mode", Optional.of(ACTIVE)));
 
-    @Override
-    public String id() {
-        return "NET-17";
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.TRANSPORT;
+    Net17LinksByTheirNumber() {
+        super(declare("NET-17").missingData(MissingData.TRANSPORT));
     }
 
     @Override

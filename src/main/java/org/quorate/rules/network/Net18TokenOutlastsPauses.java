@@ -8,26 +8,20 @@ import org.quorate.analysis.Platform;
 import org.quorate.analysis.Totem;
 import org.quorate.finding.Severity;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
 /// Clouds stop a virtual machine for some seconds when they maintain what is below it.
-final class Net18TokenOutlastsPauses implements Rule {
+final class Net18TokenOutlastsPauses extends BuiltInRule {
 
     private static final String CONSENSUS = "consensus";
     /// The default since Corosync 3.1, in milliseconds.
     private static final int USUAL_TOKEN = 3000;
 
-    @Override
-    public String id() {
-        return "NET-18";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net18TokenOutlastsPauses() {
+        super(declare("NET-18").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -10,12 +10,12 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// Up to corosync 2.4.2 the first address in the network of `bindnetaddr` is taken, which can be a floating one.
-final class Net19OneWordOnAddresses implements Rule {
+final class Net19OneWordOnAddresses extends BuiltInRule {
 
     private static final String OPTION = "bindnetaddr";
     private static final Edit REMOVE = Edit.of("Remove " + OPTION, design -> Changes.corosync(design,
@@ -27,14 +27,8 @@ final class Net19OneWordOnAddresses implements Rule {
         return options.size() == link.options().size() ? link : new Corosync.Link(link.number(), link.network(), options);
     }
 
-    @Override
-    public String id() {
-        return "NET-19";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Net19OneWordOnAddresses() {
+        super(declare("NET-19").coverage(Coverage.WARNINGS));
     }
 
     /// Every Pacemaker 2 has a later corosync beside it.

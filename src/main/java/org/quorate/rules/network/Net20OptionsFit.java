@@ -3,14 +3,14 @@ package org.quorate.rules.network;
 import java.util.stream.Stream;
 import org.quorate.analysis.CorosyncRefusals;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net20OptionsFit implements Rule {
+final class Net20OptionsFit extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NET-20";
+    Net20OptionsFit() {
+        super(declare("NET-20").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

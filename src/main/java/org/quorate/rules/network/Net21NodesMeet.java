@@ -2,7 +2,6 @@ package org.quorate.rules.network;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
@@ -12,21 +11,17 @@ import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Net21NodesMeet implements Rule {
+final class Net21NodesMeet extends BuiltInRule {
 
     static final String RESOLUTION = "resolution";
 
-    @Override
-    public String id() {
-        return "NET-21";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ADDRESSES, Trait.CABLES);
+    Net21NodesMeet() {
+        super(declare("NET-21").goalImpact(GoalImpact.ANY).caseImpact(GoalImpact.NEVER_WORKS, "no-cluster")
+                .traits(Trait.ADDRESSES, Trait.CABLES));
     }
 
     @Override

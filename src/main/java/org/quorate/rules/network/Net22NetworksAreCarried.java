@@ -5,7 +5,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
@@ -19,30 +18,20 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Reports switches and site links that lack a network which a port or a flow needs.
-final class Net22NetworksAreCarried implements Rule {
+final class Net22NetworksAreCarried extends BuiltInRule {
 
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "NET-22";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.CABLES);
+    Net22NetworksAreCarried() {
+        super(declare("NET-22").inputs(RequiredInputs.ANY_FILE).goalImpact(GoalImpact.SIMULATED).traits(Trait.CABLES));
     }
 
     @Override

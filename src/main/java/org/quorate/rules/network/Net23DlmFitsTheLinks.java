@@ -7,22 +7,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Net23DlmFitsTheLinks implements Rule {
+final class Net23DlmFitsTheLinks extends BuiltInRule {
 
     private static final String IMPACT = "Over TCP, older kernels refuse to start DLM, and newer ones use only link 0.";
 
-    @Override
-    public String id() {
-        return "NET-23";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andCorosync();
+    Net23DlmFitsTheLinks() {
+        super(declare("NET-23").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andCorosync()));
     }
 
     @Override

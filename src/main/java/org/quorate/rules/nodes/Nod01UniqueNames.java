@@ -7,20 +7,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Nod01UniqueNames implements Rule {
+final class Nod01UniqueNames extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-01";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Nod01UniqueNames() {
+        super(declare("NOD-01").inputs(RequiredInputs.ANY_FILE.only()).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -12,19 +12,19 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.NodeId;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Nod02NodeIds implements Rule {
+final class Nod02NodeIds extends BuiltInRule {
 
     private static final String IN_TOTEM = "Corosync ignores nodeid in the totem section. Before 3.1.5, the nodes cannot find each other.";
 
-    @Override
-    public String id() {
-        return "NOD-02";
+    Nod02NodeIds() {
+        super(declare("NOD-02").goalImpact(GoalImpact.ANY));
     }
 
     @Override

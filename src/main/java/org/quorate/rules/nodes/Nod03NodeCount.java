@@ -5,24 +5,18 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.sizing.Sizing;
 
-final class Nod03NodeCount implements Rule {
+final class Nod03NodeCount extends BuiltInRule {
 
     private static final int LIMIT = Sizing.MOST_MEMBERS;
     private static final int TESTED = Sizing.MOST_WITH_DLM;
 
-    @Override
-    public String id() {
-        return "NOD-03";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Nod03NodeCount() {
+        super(declare("NOD-03").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -3,15 +3,15 @@ package org.quorate.rules.nodes;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Nod04MemberIsNoResource implements Rule {
+final class Nod04MemberIsNoResource extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-04";
+    Nod04MemberIsNoResource() {
+        super(declare("NOD-04").goalImpact(GoalImpact.ANY));
     }
 
     @Override

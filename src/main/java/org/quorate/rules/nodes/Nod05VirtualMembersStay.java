@@ -7,21 +7,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Nod05VirtualMembersStay implements Rule {
+final class Nod05VirtualMembersStay extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-05";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Nod05VirtualMembersStay() {
+        super(declare("NOD-05").coverage(Coverage.WARNINGS));
     }
 
     @Override

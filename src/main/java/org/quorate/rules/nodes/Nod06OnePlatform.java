@@ -11,16 +11,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.PacemakerVersion;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Nod06OnePlatform implements Rule {
+final class Nod06OnePlatform extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-06";
+    Nod06OnePlatform() {
+        super(declare("NOD-06"));
     }
 
     /// Nodes whose platform nobody states are left out.

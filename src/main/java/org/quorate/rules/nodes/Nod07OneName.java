@@ -10,16 +10,15 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Nod07OneName implements Rule {
+final class Nod07OneName extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-07";
+    Nod07OneName() {
+        super(declare("NOD-07"));
     }
 
     @Override

@@ -9,14 +9,14 @@ import org.quorate.model.Clone;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A node that is there to vote shows by its size, or by what is kept away from it.
-final class Nod08QuorumOnlyNode implements Rule {
+final class Nod08QuorumOnlyNode extends BuiltInRule {
 
     /// so many times smaller than its smallest peer is a node that is not there to take over
     private static final int SMALLER = 4;
@@ -24,9 +24,8 @@ final class Nod08QuorumOnlyNode implements Rule {
     /// of so many services one may have been forgotten
     private static final int MANY = 3;
 
-    @Override
-    public String id() {
-        return "NOD-08";
+    Nod08QuorumOnlyNode() {
+        super(declare("NOD-08"));
     }
 
     @Override

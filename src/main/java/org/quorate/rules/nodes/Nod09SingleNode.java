@@ -6,20 +6,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.ManagementNode;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Nod09SingleNode implements Rule {
+final class Nod09SingleNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-09";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Nod09SingleNode() {
+        super(declare("NOD-09").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -7,23 +7,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Nod10ClusterName implements Rule {
+final class Nod10ClusterName extends BuiltInRule {
 
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
-    @Override
-    public String id() {
-        return "NOD-10";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.andCorosync();
+    Nod10ClusterName() {
+        super(declare("NOD-10").inputs(RequiredInputs.ANY_FILE.andCorosync()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.quorate.rules.nodes;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
@@ -9,21 +8,15 @@ import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Nod11ClocksAgree implements Rule {
+final class Nod11ClocksAgree extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-11";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.GENERAL_ADVICE);
+    Nod11ClocksAgree() {
+        super(declare("NOD-11").traits(Trait.GENERAL_ADVICE));
     }
 
     @Override

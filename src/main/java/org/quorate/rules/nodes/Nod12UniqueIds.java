@@ -16,24 +16,19 @@ import org.quorate.model.Resource;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.Unmodelled;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Nod12UniqueIds implements Rule {
+final class Nod12UniqueIds extends BuiltInRule {
 
     /// in what is kept as XML, as a group is that has a copy of another resource
     private static final Pattern OBJECT =
             Pattern.compile("<(?:primitive|group|clone|master|bundle|template|rsc_[a-z]+)\\s[^<>]*?\\bid=\"([^\"]+)\"");
 
-    @Override
-    public String id() {
-        return "NOD-12";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Nod12UniqueIds() {
+        super(declare("NOD-12").inputs(RequiredInputs.ANY_FILE.only()).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -20,20 +20,15 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Nod13AddressesAreReadable implements Rule {
+final class Nod13AddressesAreReadable extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-13";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Nod13AddressesAreReadable() {
+        super(declare("NOD-13").inputs(RequiredInputs.ANY_FILE.only()).goalImpact(GoalImpact.ANY));
     }
 
     @Override

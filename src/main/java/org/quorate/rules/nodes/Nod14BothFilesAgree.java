@@ -7,17 +7,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.StartupFencing;
 import org.quorate.text.Names;
 
-final class Nod14BothFilesAgree implements Rule {
+final class Nod14BothFilesAgree extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "NOD-14";
+    Nod14BothFilesAgree() {
+        super(declare("NOD-14"));
     }
 
     @Override

@@ -7,19 +7,18 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Nod15OneCorosyncConf implements Rule {
+final class Nod15OneCorosyncConf extends BuiltInRule {
 
     /// nodes that disagree on one of these do not meet
     private static final String PARTING = "totem\\.(?:cluster_name|transport|crypto_cipher|crypto_hash|config_version|interface\\.mcast.*)";
     private static final int MOST_NAMED = 6;
 
-    @Override
-    public String id() {
-        return "NOD-15";
+    Nod15OneCorosyncConf() {
+        super(declare("NOD-15"));
     }
 
     @Override

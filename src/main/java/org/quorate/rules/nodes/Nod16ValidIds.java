@@ -11,23 +11,18 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Resource;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Nod16ValidIds implements Rule {
+final class Nod16ValidIds extends BuiltInRule {
 
     /// An XML name without a colon (NCName).
     private static final Pattern ID = Pattern.compile("[\\p{L}_][\\p{L}\\p{M}\\p{Nd}._\\u00B7-]*");
 
-    @Override
-    public String id() {
-        return "NOD-16";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Nod16ValidIds() {
+        super(declare("NOD-16").inputs(RequiredInputs.ANY_FILE.only()).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -21,24 +21,19 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Nod17NoPaddedAddresses implements Rule {
+final class Nod17NoPaddedAddresses extends BuiltInRule {
 
     private static final String WRONG_TARGET = "fence-device";
     private static final int LISTED = 3;
 
-    @Override
-    public String id() {
-        return "NOD-17";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.NONE;
+    Nod17NoPaddedAddresses() {
+        super(declare("NOD-17").inputs(RequiredInputs.NONE).goalImpact(GoalImpact.ANY));
     }
 
     @Override

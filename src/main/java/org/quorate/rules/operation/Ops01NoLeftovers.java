@@ -17,28 +17,20 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.rules.Unmanaged;
 import org.quorate.text.Names;
 
-final class Ops01NoLeftovers implements Rule {
+final class Ops01NoLeftovers extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-01";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ENDS_MAINTENANCE);
+    Ops01NoLeftovers() {
+        super(declare("OPS-01").coverage(Coverage.WARNINGS).goalImpact(GoalImpact.SIMULATED).traits(Trait.ENDS_MAINTENANCE)
+                .fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

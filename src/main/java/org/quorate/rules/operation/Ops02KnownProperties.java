@@ -2,7 +2,6 @@ package org.quorate.rules.operation;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
@@ -17,15 +16,15 @@ import org.quorate.model.NvSet;
 import org.quorate.model.OptionHistory;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
 /// A design that does not say which Pacemaker it is for may use the properties of any.
-final class Ops02KnownProperties implements Rule {
+final class Ops02KnownProperties extends BuiltInRule {
 
     /// the one whose properties the catalogue has
     private static final String NEWEST = "3.0.2";
@@ -35,24 +34,8 @@ final class Ops02KnownProperties implements Rule {
     /// Source: resource-agents heartbeat/redis.in, mysql-common.sh, azure-events.in
     private static final Pattern KEPT_BY_AGENTS = Pattern.compile("hana_.*|.*_REPL_INFO|azure-events.*");
 
-    @Override
-    public String id() {
-        return "OPS-02";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Ops02KnownProperties() {
+        super(declare("OPS-02").inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -15,28 +15,19 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
-final class Ops03NoMovesLeft implements Rule {
+final class Ops03NoMovesLeft extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-03";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.PLACEMENT;
+    Ops03NoMovesLeft() {
+        super(declare("OPS-03").inputs(RequiredInputs.CIB.only()).coverage(Coverage.PLACEMENT)
+                .fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

@@ -14,13 +14,13 @@ import org.quorate.model.Numbers;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Ops04StartFailures implements Rule {
+final class Ops04StartFailures extends BuiltInRule {
 
     /// who allows more failures does not count them
     private static final int MOST = 100;
@@ -32,9 +32,8 @@ final class Ops04StartFailures implements Rule {
     private static final String ON_FAIL = "on-fail";
     private static final String RESTART = "restart";
 
-    @Override
-    public String id() {
-        return "OPS-04";
+    Ops04StartFailures() {
+        super(declare("OPS-04"));
     }
 
     @Override

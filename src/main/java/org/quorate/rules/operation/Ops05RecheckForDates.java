@@ -7,18 +7,17 @@ import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.RecheckInterval;
 
-final class Ops05RecheckForDates implements Rule {
+final class Ops05RecheckForDates extends BuiltInRule {
 
     private static final long MINUTE = 60_000;
 
-    @Override
-    public String id() {
-        return "OPS-05";
+    Ops05RecheckForDates() {
+        super(declare("OPS-05"));
     }
 
     @Override

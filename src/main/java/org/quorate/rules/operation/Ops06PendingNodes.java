@@ -1,15 +1,14 @@
 package org.quorate.rules.operation;
 
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Ops06PendingNodes implements Rule {
+final class Ops06PendingNodes extends BuiltInRule {
 
     private static final String PROPERTY = "node-pending-timeout";
 
@@ -17,14 +16,8 @@ final class Ops06PendingNodes implements Rule {
     /// Pacemaker 2.1.7, the first that knows the property, begins with 3.19
     private static final String FEATURE_SETS = "3\\.(19|[2-9]\\d)\\b.*";
 
-    @Override
-    public String id() {
-        return "OPS-06";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.GENERAL_ADVICE);
+    Ops06PendingNodes() {
+        super(declare("OPS-06").traits(Trait.GENERAL_ADVICE));
     }
 
     @Override

@@ -5,15 +5,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.PropertyEdit;
 import org.quorate.model.OptionHistory;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Ops07CutOffNodesPanic implements Rule {
+final class Ops07CutOffNodesPanic extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-07";
+    Ops07CutOffNodesPanic() {
+        super(declare("OPS-07"));
     }
 
     @Override

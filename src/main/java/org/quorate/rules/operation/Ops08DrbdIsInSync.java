@@ -4,21 +4,16 @@ import java.util.stream.Stream;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.model.LocationConstraint;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Ops08DrbdIsInSync implements Rule {
+final class Ops08DrbdIsInSync extends BuiltInRule {
 
     private static final String HANDLER = "drbd-fence-by-handler-";
 
-    @Override
-    public String id() {
-        return "OPS-08";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Ops08DrbdIsInSync() {
+        super(declare("OPS-08").warnsOfFailedRecovery().goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -3,38 +3,27 @@ package org.quorate.rules.operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Unread;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Ops09NumbersOfPacemaker implements Rule {
+final class Ops09NumbersOfPacemaker extends BuiltInRule {
 
     private static final int MOST_OWNERS = 3;
 
     private record Written(String option, String value) {
     }
 
-    @Override
-    public String id() {
-        return "OPS-09";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Ops09NumbersOfPacemaker() {
+        super(declare("OPS-09").inputs(RequiredInputs.CIB.only()).goalImpact(GoalImpact.ANY).traits(Trait.MISSPELLING));
     }
 
     @Override

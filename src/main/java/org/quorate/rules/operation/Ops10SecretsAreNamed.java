@@ -9,26 +9,15 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Template;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Ops10SecretsAreNamed implements Rule {
+final class Ops10SecretsAreNamed extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-10";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Ops10SecretsAreNamed() {
+        super(declare("OPS-10").inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS));
     }
 
     @Override

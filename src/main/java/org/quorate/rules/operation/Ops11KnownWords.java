@@ -34,16 +34,16 @@ import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Checker;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 
 /// Other agents, attributes and operations than the known ones are not judged: whoever writes them may have them.
-final class Ops11KnownWords implements Rule {
+final class Ops11KnownWords extends BuiltInRule {
 
     /// Source: resource-agents doc/dev-guides/ra-dev-guide.asc
     private static final List<String> OPERATIONS = List.of("monitor", "start", "stop", "promote", "demote", "migrate_to", "migrate_from",
@@ -67,19 +67,8 @@ final class Ops11KnownWords implements Rule {
     private static final String IGNORED = "Pacemaker silently ignores the attribute.";
     private static final String NO_QUORUM_DEVICE = "corosync-qdevice does not start, so the cluster gets no vote from the device.";
 
-    @Override
-    public String id() {
-        return "OPS-11";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only(ClusterPart.PARAMETERS);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Ops11KnownWords() {
+        super(declare("OPS-11").inputs(RequiredInputs.ANY_FILE.only(ClusterPart.PARAMETERS)).traits(Trait.MISSPELLING));
     }
 
     @Override

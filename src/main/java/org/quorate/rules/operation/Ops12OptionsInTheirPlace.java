@@ -7,30 +7,19 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Misplaced;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// There is no remedy to apply: an option that comes into effect can stop what runs.
-final class Ops12OptionsInTheirPlace implements Rule {
+final class Ops12OptionsInTheirPlace extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-12";
-    }
-
-    /// Predictions ignore a misplaced option, as Pacemaker does.
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE;
+    Ops12OptionsInTheirPlace() {
+        // Predictions ignore a misplaced option, as Pacemaker does.
+        super(declare("OPS-12").inputs(RequiredInputs.ANY_FILE).coverage(Coverage.WARNINGS));
     }
 
     @Override

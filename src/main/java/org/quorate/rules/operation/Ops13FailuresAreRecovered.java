@@ -15,18 +15,17 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Ops13FailuresAreRecovered implements Rule {
+final class Ops13FailuresAreRecovered extends BuiltInRule {
 
     private static final String ON_FAIL = "on-fail";
 
-    @Override
-    public String id() {
-        return "OPS-13";
+    Ops13FailuresAreRecovered() {
+        super(declare("OPS-13"));
     }
 
     @Override

@@ -6,17 +6,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Ops14NothingStartsTwice implements Rule {
+final class Ops14NothingStartsTwice extends BuiltInRule {
 
     private static final String PROBES = "enable-startup-probes";
 
-    @Override
-    public String id() {
-        return "OPS-14";
+    Ops14NothingStartsTwice() {
+        super(declare("OPS-14").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -2,20 +2,14 @@ package org.quorate.rules.operation;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Ops15OneValueForAnOption implements Rule {
+final class Ops15OneValueForAnOption extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-15";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Ops15OneValueForAnOption() {
+        super(declare("OPS-15").inputs(RequiredInputs.CIB.only()));
     }
 
     @Override

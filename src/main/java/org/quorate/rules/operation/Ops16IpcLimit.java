@@ -7,25 +7,19 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.Numbers;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Ops16IpcLimit implements Rule {
+final class Ops16IpcLimit extends BuiltInRule {
 
     static final String PROPERTY = "cluster-ipc-limit";
     private static final String OBSOLETE_SINCE = "3.0.2";
     private static final int DEFAULT = 500;
 
-    @Override
-    public String id() {
-        return "OPS-16";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Ops16IpcLimit() {
+        super(declare("OPS-16").inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

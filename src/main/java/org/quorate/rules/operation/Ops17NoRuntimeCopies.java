@@ -9,28 +9,18 @@ import org.quorate.analysis.RecordedReplicas;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Ops17NoRuntimeCopies implements Rule {
+final class Ops17NoRuntimeCopies extends BuiltInRule {
 
     private static final int NAMED = 4;
 
-    @Override
-    public String id() {
-        return "OPS-17";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public boolean appliesToClusters() {
-        return false;
+    Ops17NoRuntimeCopies() {
+        super(declare("OPS-17").inputs(RequiredInputs.CIB.only()).onlyForDesigns().fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

@@ -16,24 +16,18 @@ import org.quorate.model.OptionHistory.Kind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
 /// OPS-02 reports the cluster properties of other versions, and OPS-09 a delay for each node.
-final class Ops18SupportedFeatures implements Rule {
+final class Ops18SupportedFeatures extends BuiltInRule {
 
     private record Setting(Kind kind, String name, String value) {
     }
 
-    @Override
-    public String id() {
-        return "OPS-18";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Ops18SupportedFeatures() {
+        super(declare("OPS-18").inputs(RequiredInputs.CIB.only()));
     }
 
     @Override

@@ -20,14 +20,14 @@ import org.quorate.model.Distribution;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Compares the design with the data of the distributions that its cluster nodes specify.
-final class Ops19ShippedSoftware implements Rule {
+final class Ops19ShippedSoftware extends BuiltInRule {
 
     private static final String UNCONFIRMED = "This is unconfirmed. Check the packages of your release.";
     private static final String AGENT = "agent";
@@ -41,14 +41,8 @@ final class Ops19ShippedSoftware implements Rule {
     private record Use(Primitive resource, String component, String kind) {
     }
 
-    @Override
-    public String id() {
-        return "OPS-19";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Ops19ShippedSoftware() {
+        super(declare("OPS-19").inputs(RequiredInputs.ANY_FILE.only()));
     }
 
     @Override

@@ -25,14 +25,14 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
 /// OPS-02 and OPS-18 report the settings that a version does not read at all. OPS-16 reports its own property, because saved designs
 /// accept that finding by its rule.
-final class Ops20NoDeprecatedSettings implements Rule {
+final class Ops20NoDeprecatedSettings extends BuiltInRule {
 
     private static final String MESSAGE = "%s in %s is deprecated since Pacemaker %s.";
     private static final String UNSUPPORTED = "A later version will not support it.";
@@ -47,14 +47,8 @@ final class Ops20NoDeprecatedSettings implements Rule {
     private record Place(Kind kind, String title, Optional<Resource> owner, List<NvSet> sets, List<NvSet> rivals,
             BiFunction<Design, UnaryOperator<List<NvSet>>, Design> change) {}
 
-    @Override
-    public String id() {
-        return "OPS-20";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Ops20NoDeprecatedSettings() {
+        super(declare("OPS-20").inputs(RequiredInputs.CIB.only()));
     }
 
     @Override

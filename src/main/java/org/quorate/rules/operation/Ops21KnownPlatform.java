@@ -9,21 +9,15 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Ops21KnownPlatform implements Rule {
+final class Ops21KnownPlatform extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-21";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Ops21KnownPlatform() {
+        super(declare("OPS-21").inputs(RequiredInputs.ANY_FILE.only()));
     }
 
     @Override

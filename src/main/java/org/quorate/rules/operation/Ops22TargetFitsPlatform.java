@@ -6,20 +6,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Distribution;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Ops22TargetFitsPlatform implements Rule {
+final class Ops22TargetFitsPlatform extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-22";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
+    Ops22TargetFitsPlatform() {
+        super(declare("OPS-22").inputs(RequiredInputs.ANY_FILE.only()));
     }
 
     @Override

@@ -8,26 +8,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Distribution;
 import org.quorate.model.DistributionDefaults;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Ops23PathsFitPlatform implements Rule {
+final class Ops23PathsFitPlatform extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "OPS-23";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.ANY_FILE.only();
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Ops23PathsFitPlatform() {
+        super(declare("OPS-23").inputs(RequiredInputs.ANY_FILE.only()).warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

@@ -2,21 +2,15 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Quo01NoClusterNode implements Rule {
+final class Quo01NoClusterNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-01";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
+    Quo01NoClusterNode() {
+        super(declare("QUO-01").coverage(Coverage.NOT_NEEDED));
     }
 
     @Override

@@ -2,12 +2,12 @@ package org.quorate.rules.quorum;
 
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -18,21 +18,10 @@ import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
 
-final class Quo02SurvivesAsAsked implements RequirementRule {
+final class Quo02SurvivesAsAsked extends BuiltInRule implements RequirementRule {
 
-    @Override
-    public String id() {
-        return "QUO-02";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_NEEDED;
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.SURVIVAL_GOAL;
+    Quo02SurvivesAsAsked() {
+        super(declare("QUO-02").missingData(MissingData.SURVIVAL_GOAL).coverage(Coverage.NOT_NEEDED).traits(Trait.TOO_FEW_VOTES));
     }
 
     @Override
@@ -48,11 +37,6 @@ final class Quo02SurvivesAsAsked implements RequirementRule {
         boolean isNeverQuorate = tolerated.isEmpty();
         boolean isAffected = kind == FailureKind.NODES || (kind == FailureKind.HOST && (isNeverQuorate || tolerated.getAsInt() == 0));
         return isAffected && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.TOO_FEW_VOTES);
     }
 
     @Override

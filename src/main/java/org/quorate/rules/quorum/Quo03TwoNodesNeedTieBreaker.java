@@ -5,21 +5,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Votes;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo03TwoNodesNeedTieBreaker implements Rule {
+final class Quo03TwoNodesNeedTieBreaker extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-03";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.QUORUM;
+    Quo03TwoNodesNeedTieBreaker() {
+        super(declare("QUO-03").coverage(Coverage.QUORUM));
     }
 
     private static boolean isIgnored(Facts facts) {

@@ -2,16 +2,17 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Quo04TwoNodeOnlyForTwo implements Rule {
+final class Quo04TwoNodeOnlyForTwo extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-04";
+    Quo04TwoNodeOnlyForTwo() {
+        super(declare("QUO-04").goalImpact(GoalImpact.SIMULATED).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

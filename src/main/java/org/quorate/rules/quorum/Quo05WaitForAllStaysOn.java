@@ -2,15 +2,15 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo05WaitForAllStaysOn implements Rule {
+final class Quo05WaitForAllStaysOn extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-05";
+    Quo05WaitForAllStaysOn() {
+        super(declare("QUO-05").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

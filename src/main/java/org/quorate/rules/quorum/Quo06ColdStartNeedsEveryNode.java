@@ -1,22 +1,15 @@
 package org.quorate.rules.quorum;
 
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Quo06ColdStartNeedsEveryNode implements Rule {
+final class Quo06ColdStartNeedsEveryNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-06";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.GENERAL_ADVICE);
+    Quo06ColdStartNeedsEveryNode() {
+        super(declare("QUO-06").traits(Trait.GENERAL_ADVICE));
     }
 
     @Override

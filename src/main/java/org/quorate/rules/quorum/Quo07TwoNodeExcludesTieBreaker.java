@@ -3,15 +3,15 @@ package org.quorate.rules.quorum;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Corosync;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo07TwoNodeExcludesTieBreaker implements Rule {
+final class Quo07TwoNodeExcludesTieBreaker extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-07";
+    Quo07TwoNodeExcludesTieBreaker() {
+        super(declare("QUO-07").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -5,16 +5,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Quo15ExpectedVotesOverride implements Rule {
+final class Quo15ExpectedVotesOverride extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-15";
+    Quo15ExpectedVotesOverride() {
+        super(declare("QUO-15").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

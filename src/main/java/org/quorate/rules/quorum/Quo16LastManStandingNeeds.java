@@ -2,15 +2,15 @@ package org.quorate.rules.quorum;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo16LastManStandingNeeds implements Rule {
+final class Quo16LastManStandingNeeds extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-16";
+    Quo16LastManStandingNeeds() {
+        super(declare("QUO-16").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

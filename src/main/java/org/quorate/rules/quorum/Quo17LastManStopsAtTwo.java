@@ -4,16 +4,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequirementRule;
 import org.quorate.simulate.goal.Requirements;
 
-final class Quo17LastManStopsAtTwo implements RequirementRule {
+final class Quo17LastManStopsAtTwo extends BuiltInRule implements RequirementRule {
 
-    @Override
-    public String id() {
-        return "QUO-17";
+    Quo17LastManStopsAtTwo() {
+        super(declare("QUO-17"));
     }
 
     @Override

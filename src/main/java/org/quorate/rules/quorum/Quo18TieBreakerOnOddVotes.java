@@ -4,15 +4,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Corosync;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo18TieBreakerOnOddVotes implements Rule {
+final class Quo18TieBreakerOnOddVotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-18";
+    Quo18TieBreakerOnOddVotes() {
+        super(declare("QUO-18"));
     }
 
     @Override

@@ -4,16 +4,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequirementRule;
 import org.quorate.rules.TieBreaker;
 import org.quorate.simulate.goal.Requirements;
 
-final class Quo19EvenNumberNeedsTieBreaker implements RequirementRule {
+final class Quo19EvenNumberNeedsTieBreaker extends BuiltInRule implements RequirementRule {
 
-    @Override
-    public String id() {
-        return "QUO-19";
+    Quo19EvenNumberNeedsTieBreaker() {
+        super(declare("QUO-19"));
     }
 
     @Override

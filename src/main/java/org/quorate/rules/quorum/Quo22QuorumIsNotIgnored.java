@@ -3,21 +3,18 @@ package org.quorate.rules.quorum;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Quo22QuorumIsNotIgnored implements Rule {
+final class Quo22QuorumIsNotIgnored extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-22";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only().andNodeList();
+    Quo22QuorumIsNotIgnored() {
+        super(declare("QUO-22").inputs(RequiredInputs.CIB.only().andNodeList()).goalImpact(GoalImpact.SIMULATED)
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -4,21 +4,15 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Quo23ClusterFilesystemFreezes implements Rule {
+final class Quo23ClusterFilesystemFreezes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-23";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodeList();
+    Quo23ClusterFilesystemFreezes() {
+        super(declare("QUO-23").inputs(RequiredInputs.CIB.andNodeList()));
     }
 
     @Override

@@ -3,21 +3,18 @@ package org.quorate.rules.quorum;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.OptionHistory;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Quo24SuicideNeedsFencing implements Rule {
+final class Quo24SuicideNeedsFencing extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-24";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodeList();
+    Quo24SuicideNeedsFencing() {
+        super(declare("QUO-24").inputs(RequiredInputs.CIB.andNodeList()).goalImpact(GoalImpact.SIMULATED)
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

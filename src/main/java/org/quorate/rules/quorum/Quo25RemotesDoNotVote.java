@@ -3,16 +3,16 @@ package org.quorate.rules.quorum;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Quo25RemotesDoNotVote implements Rule {
+final class Quo25RemotesDoNotVote extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-25";
+    Quo25RemotesDoNotVote() {
+        super(declare("QUO-25").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

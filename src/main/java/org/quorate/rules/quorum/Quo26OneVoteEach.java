@@ -3,15 +3,14 @@ package org.quorate.rules.quorum;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo26OneVoteEach implements Rule {
+final class Quo26OneVoteEach extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-26";
+    Quo26OneVoteEach() {
+        super(declare("QUO-26"));
     }
 
     @Override

@@ -3,26 +3,15 @@ package org.quorate.rules.quorum;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Quo27WatchdogEndsFreeze implements Rule {
+final class Quo27WatchdogEndsFreeze extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-27";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodeList();
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.SBD_DEVICE;
+    Quo27WatchdogEndsFreeze() {
+        super(declare("QUO-27").inputs(RequiredInputs.CIB.andNodeList()).missingData(MissingData.SBD_DEVICE));
     }
 
     @Override

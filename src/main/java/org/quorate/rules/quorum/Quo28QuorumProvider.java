@@ -5,17 +5,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.model.Corosync;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo28QuorumProvider implements Rule {
+final class Quo28QuorumProvider extends BuiltInRule {
 
     private static final Edit VOTEQUORUM = Remedy.setQuorumOption("provider", "corosync_votequorum");
 
-    @Override
-    public String id() {
-        return "QUO-28";
+    Quo28QuorumProvider() {
+        super(declare("QUO-28").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -7,23 +7,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.StartOrder;
 import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Res01OrderingCycle implements Rule {
+final class Res01OrderingCycle extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-01";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Res01OrderingCycle() {
+        super(declare("RES-01").inputs(RequiredInputs.CIB.only()).goalImpact(GoalImpact.ANY).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -4,15 +4,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Colocations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res02ContradictingColocation implements Rule {
+final class Res02ContradictingColocation extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-02";
+    Res02ContradictingColocation() {
+        super(declare("RES-02").goalImpact(GoalImpact.SIMULATED).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

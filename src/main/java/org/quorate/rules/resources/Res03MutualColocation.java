@@ -7,15 +7,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res03MutualColocation implements Rule {
+final class Res03MutualColocation extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-03";
+    Res03MutualColocation() {
+        super(declare("RES-03"));
     }
 
     @Override

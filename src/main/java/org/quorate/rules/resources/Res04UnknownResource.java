@@ -13,28 +13,20 @@ import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.PreservedResources;
 
-final class Res04UnknownResource implements Rule {
+final class Res04UnknownResource extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-04";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS, ClusterPart.TAGS);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Res04UnknownResource() {
+        super(declare("RES-04")
+                .inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.FENCE_DEVICES, ClusterPart.PARAMETERS, ClusterPart.TAGS))
+                .goalImpact(GoalImpact.ANY).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -15,27 +15,19 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Res05UnknownNode implements Rule {
+final class Res05UnknownNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-05";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.NODES, ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andNodes();
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Res05UnknownNode() {
+        super(declare("RES-05")
+                .inputs(RequiredInputs.CIB.only(ClusterPart.NODES, ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andNodes())
+                .goalImpact(GoalImpact.SIMULATED).traits(Trait.MISSPELLING));
     }
 
     @Override

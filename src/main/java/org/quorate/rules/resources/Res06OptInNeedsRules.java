@@ -6,27 +6,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Res06OptInNeedsRules implements Rule {
+final class Res06OptInNeedsRules extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-06";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.PLACEMENT;
+    Res06OptInNeedsRules() {
+        super(declare("RES-06").inputs(RequiredInputs.CIB.andNodes()).coverage(Coverage.PLACEMENT)
+                .fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

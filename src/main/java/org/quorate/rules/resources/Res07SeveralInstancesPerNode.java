@@ -6,15 +6,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.Numbers;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res07SeveralInstancesPerNode implements Rule {
+final class Res07SeveralInstancesPerNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-07";
+    Res07SeveralInstancesPerNode() {
+        super(declare("RES-07").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -10,22 +10,19 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
 /// Pacemaker drops a clone whose agent is of no kind that knows roles, and never promotes one whose agent does not do it.
-final class Res08PromotableHasRoles implements Rule {
+final class Res08PromotableHasRoles extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-08";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
+    Res08PromotableHasRoles() {
+        super(declare("RES-08").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS)).goalImpact(GoalImpact.ANY)
+                .caseImpact(GoalImpact.NEVER_WORKS, "no-roles", "not-ocf").fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

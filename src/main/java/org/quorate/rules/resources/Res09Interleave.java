@@ -9,21 +9,15 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res09Interleave implements Rule {
+final class Res09Interleave extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-09";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res09Interleave() {
+        super(declare("RES-09").coverage(Coverage.WARNINGS));
     }
 
     @Override

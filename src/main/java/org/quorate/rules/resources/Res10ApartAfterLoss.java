@@ -11,22 +11,18 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequirementRule;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.text.Names;
 
-final class Res10ApartAfterLoss implements RequirementRule {
+final class Res10ApartAfterLoss extends BuiltInRule implements RequirementRule {
 
-    @Override
-    public String id() {
-        return "RES-10";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res10ApartAfterLoss() {
+        super(declare("RES-10").coverage(Coverage.WARNINGS).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

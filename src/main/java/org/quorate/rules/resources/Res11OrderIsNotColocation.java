@@ -8,21 +8,15 @@ import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Res11OrderIsNotColocation implements Rule {
+final class Res11OrderIsNotColocation extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-11";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res11OrderIsNotColocation() {
+        super(declare("RES-11").coverage(Coverage.WARNINGS));
     }
 
     @Override

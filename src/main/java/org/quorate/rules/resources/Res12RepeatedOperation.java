@@ -13,23 +13,18 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Res12RepeatedOperation implements Rule {
+final class Res12RepeatedOperation extends BuiltInRule {
 
     private static final String ROLE = "role";
 
-    @Override
-    public String id() {
-        return "RES-12";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Res12RepeatedOperation() {
+        super(declare("RES-12").inputs(RequiredInputs.CIB.only()).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -6,23 +6,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Res13Stickiness implements Rule {
+final class Res13Stickiness extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-13";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res13Stickiness() {
+        super(declare("RES-13").coverage(Coverage.WARNINGS));
     }
 
     @Override

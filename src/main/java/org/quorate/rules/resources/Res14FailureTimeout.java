@@ -6,15 +6,14 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res14FailureTimeout implements Rule {
+final class Res14FailureTimeout extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-14";
+    Res14FailureTimeout() {
+        super(declare("RES-14"));
     }
 
     @Override

@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res15ExclusiveElsewhere implements Rule {
+final class Res15ExclusiveElsewhere extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-15";
+    Res15ExclusiveElsewhere() {
+        super(declare("RES-15").fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

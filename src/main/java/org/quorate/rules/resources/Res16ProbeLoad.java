@@ -4,31 +4,20 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Probes;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.text.Count;
 
-final class Res16ProbeLoad implements Rule {
+final class Res16ProbeLoad extends BuiltInRule {
 
     private static final int MANY_PROBES = 1000;
     private static final int MANY_REMOTES = 16;
 
-    @Override
-    public String id() {
-        return "RES-16";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Res16ProbeLoad() {
+        super(declare("RES-16").inputs(RequiredInputs.CIB.andNodes()).coverage(Coverage.WARNINGS));
     }
 
     /// The rough count decides whether the exact one, which needs the scheduler, is worth computing.

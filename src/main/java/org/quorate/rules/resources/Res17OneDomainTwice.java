@@ -6,21 +6,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Ownership;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Ranges;
 
-final class Res17OneDomainTwice implements Rule {
+final class Res17OneDomainTwice extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-17";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Res17OneDomainTwice() {
+        super(declare("RES-17").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -9,24 +9,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.PreservedResources;
 import org.quorate.simulate.PreservedResources.Preserved;
 import org.quorate.text.Names;
 
-final class Res18EmptyGroup implements Rule {
+final class Res18EmptyGroup extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-18";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Res18EmptyGroup() {
+        super(declare("RES-18").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.ANY));
     }
 
     @Override

@@ -14,19 +14,18 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Remote and guest nodes often lack the software of services that are kept off them, and so do cluster nodes that only vote.
-final class Res19LookedForInVain implements Rule {
+final class Res19LookedForInVain extends BuiltInRule {
 
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "RES-19";
+    Res19LookedForInVain() {
+        super(declare("RES-19"));
     }
 
     @Override

@@ -22,13 +22,13 @@ import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Res20KnownParameters implements Rule {
+final class Res20KnownParameters extends BuiltInRule {
 
     private static final String CATALOGUE = "resource-agents 4.18 and fence-agents 4.17";
 
@@ -40,14 +40,8 @@ final class Res20KnownParameters implements Rule {
     /// any agent can be traced
     private static final Set<String> TRACING = Set.of("trace_ra", "trace_file", "trace_dir");
 
-    @Override
-    public String id() {
-        return "RES-20";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Res20KnownParameters() {
+        super(declare("RES-20").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)));
     }
 
     @Override

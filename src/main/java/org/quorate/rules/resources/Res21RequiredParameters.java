@@ -12,21 +12,16 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Res21RequiredParameters implements Rule {
+final class Res21RequiredParameters extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-21";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Res21RequiredParameters() {
+        super(declare("RES-21").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.NEVER_WORKS));
     }
 
     @Override

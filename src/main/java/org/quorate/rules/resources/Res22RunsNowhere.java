@@ -18,12 +18,13 @@ import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
@@ -35,7 +36,7 @@ import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Says what the scheduler leaves stopped although the whole cluster is up.
-final class Res22RunsNowhere implements Rule {
+final class Res22RunsNowhere extends BuiltInRule {
 
     private static final int NAMED = 3;
 
@@ -46,19 +47,9 @@ final class Res22RunsNowhere implements Rule {
                     Reason.INSTANCES, Reason.CIRCLE, Reason.DEADLOCK, Reason.QUORUM, Reason.FENCING, Reason.UNFENCED, Reason.HELD,
                     Reason.PENDING);
 
-    @Override
-    public String id() {
-        return "RES-22";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.PLACEMENT;
+    Res22RunsNowhere() {
+        super(declare("RES-22").inputs(RequiredInputs.CIB.andNodes()).coverage(Coverage.PLACEMENT)
+                .fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -24,21 +24,20 @@ import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Res23TimeToStartAndStop implements Rule {
+final class Res23TimeToStartAndStop extends BuiltInRule {
 
     private static final String STOP = "stop";
     private static final String MONITOR = "monitor";
     private static final long AMPLE_MILLIS = 300_000;
 
-    @Override
-    public String id() {
-        return "RES-23";
+    Res23TimeToStartAndStop() {
+        super(declare("RES-23"));
     }
 
     /// Resources of one agent with the same timeouts are one problem.

@@ -14,29 +14,18 @@ import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Res24Monitored implements Rule {
+final class Res24Monitored extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-24";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res24Monitored() {
+        super(declare("RES-24").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).coverage(Coverage.WARNINGS));
     }
 
     /// Resources of one agent are one problem.

@@ -15,21 +15,16 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Ranges;
 
-final class Res25OneAddressOnce implements Rule {
+final class Res25OneAddressOnce extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-25";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
+    Res25OneAddressOnce() {
+        super(declare("RES-25").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS)).goalImpact(GoalImpact.ANY));
     }
 
     @Override

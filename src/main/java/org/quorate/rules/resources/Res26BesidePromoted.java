@@ -11,19 +11,14 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res26BesidePromoted implements Rule {
+final class Res26BesidePromoted extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-26";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res26BesidePromoted() {
+        super(declare("RES-26").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

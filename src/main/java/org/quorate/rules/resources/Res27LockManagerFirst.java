@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Prerequisite;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// Interleaving is a matter of RES-09.
-final class Res27LockManagerFirst implements Rule {
+final class Res27LockManagerFirst extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-27";
+    Res27LockManagerFirst() {
+        super(declare("RES-27").goalImpact(GoalImpact.RESTART));
     }
 
     @Override

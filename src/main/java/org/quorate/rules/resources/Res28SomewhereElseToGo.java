@@ -19,28 +19,18 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.eligibility.Admission;
 
-final class Res28SomewhereElseToGo implements Rule {
+final class Res28SomewhereElseToGo extends BuiltInRule {
 
     private static final int CHOICES = 3;
 
-    @Override
-    public String id() {
-        return "RES-28";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ONE_PLACE);
+    Res28SomewhereElseToGo() {
+        super(declare("RES-28").coverage(Coverage.WARNINGS).traits(Trait.ONE_PLACE).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

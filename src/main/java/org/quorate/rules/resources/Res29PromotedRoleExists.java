@@ -22,31 +22,24 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// What is said of a promoted role has no effect where nothing is promoted.
-final class Res29PromotedRoleExists implements Rule {
+final class Res29PromotedRoleExists extends BuiltInRule {
 
     private static final Set<String> ACTIONS = Set.of("promote", "demote");
 
-    @Override
-    public String id() {
-        return "RES-29";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
+    Res29PromotedRoleExists() {
+        super(declare("RES-29").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS)).warnsOfFailedRecovery()
+                .goalImpact(GoalImpact.ANY).caseImpact(GoalImpact.NEVER_WORKS, "never-promoted")
+                .fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -11,22 +11,20 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Res30NotificationsAreOn implements Rule {
+final class Res30NotificationsAreOn extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-30";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
+    Res30NotificationsAreOn() {
+        super(declare("RES-30").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS))
+                .goalImpact(GoalImpact.RESTART).caseImpact(GoalImpact.SIMULATED, "no-start", "no-clone")
+                .fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -9,15 +9,14 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res31HypervisorOutlivesGuest implements Rule {
+final class Res31HypervisorOutlivesGuest extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-31";
+    Res31HypervisorOutlivesGuest() {
+        super(declare("RES-31"));
     }
 
     @Override

@@ -15,24 +15,19 @@ import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// That a file system runs beside the promoted instance once it waits for the promotion is a matter of RES-26.
-final class Res32PromotedBeforeUse implements Rule {
+final class Res32PromotedBeforeUse extends BuiltInRule {
 
     private static final String DEVICE = "/dev/drbd";
 
     private static final Pattern BY_RESOURCE = Pattern.compile("^/dev/drbd/by-res/([^/]+)");
 
-    @Override
-    public String id() {
-        return "RES-32";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res32PromotedBeforeUse() {
+        super(declare("RES-32").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

@@ -11,23 +11,17 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
 /// A constraint that names what is cloned instead of the clone places nothing, and one for the promoted role leaves the others alone.
-final class Res33CloneFollowsOne implements Rule {
+final class Res33CloneFollowsOne extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-33";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res33CloneFollowsOne() {
+        super(declare("RES-33").coverage(Coverage.WARNINGS));
     }
 
     @Override

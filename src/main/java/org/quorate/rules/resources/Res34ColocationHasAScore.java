@@ -6,21 +6,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Res34ColocationHasAScore implements Rule {
+final class Res34ColocationHasAScore extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-34";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Res34ColocationHasAScore() {
+        super(declare("RES-34").inputs(RequiredInputs.CIB.only()));
     }
 
     @Override

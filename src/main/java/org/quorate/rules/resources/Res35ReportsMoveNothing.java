@@ -19,25 +19,19 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// What only reports has a say in where services run, unless it is told to have none.
-final class Res35ReportsMoveNothing implements Rule {
+final class Res35ReportsMoveNothing extends BuiltInRule {
 
     private static final String CRITICAL = "critical";
 
-    @Override
-    public String id() {
-        return "RES-35";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res35ReportsMoveNothing() {
+        super(declare("RES-35").coverage(Coverage.WARNINGS));
     }
 
     @Override

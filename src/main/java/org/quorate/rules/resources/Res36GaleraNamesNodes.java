@@ -9,16 +9,16 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Clone;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Res36GaleraNamesNodes implements Rule {
+final class Res36GaleraNamesNodes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-36";
+    Res36GaleraNamesNodes() {
+        super(declare("RES-36").goalImpact(GoalImpact.ANY));
     }
 
     @Override

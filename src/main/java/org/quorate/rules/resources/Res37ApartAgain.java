@@ -6,22 +6,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
 /// Two that are to stand apart, and stay where they are when a failure has brought them together.
-final class Res37ApartAgain implements Rule {
+final class Res37ApartAgain extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-37";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res37ApartAgain() {
+        super(declare("RES-37").coverage(Coverage.WARNINGS));
     }
 
     @Override

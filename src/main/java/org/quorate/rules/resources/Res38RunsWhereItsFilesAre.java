@@ -13,27 +13,19 @@ import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Res38RunsWhereItsFilesAre implements Rule {
+final class Res38RunsWhereItsFilesAre extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-38";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Res38RunsWhereItsFilesAre() {
+        super(declare("RES-38").inputs(RequiredInputs.CIB.andNodes()).warnsOfFailedRecovery().goalImpact(GoalImpact.KNOWN_FAULT)
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -9,20 +9,20 @@ import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
 /// The replicator (ERS) has a copy of SAP's locks, which the central services (ASCS) take over when they start on its node.
-final class Res39LocksOutliveFailover implements Rule {
+final class Res39LocksOutliveFailover extends BuiltInRule {
 
     private static final Pattern CENTRAL = Pattern.compile("_A?SCS[0-9]");
     private static final Pattern REPLICATOR = Pattern.compile("_ERS[0-9]");
 
-    @Override
-    public String id() {
-        return "RES-39";
+    Res39LocksOutliveFailover() {
+        super(declare("RES-39").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

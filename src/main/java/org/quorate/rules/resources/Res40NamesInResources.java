@@ -2,7 +2,6 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -14,21 +13,16 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Template;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Res40NamesInResources implements Rule {
+final class Res40NamesInResources extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-40";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Res40NamesInResources() {
+        super(declare("RES-40").goalImpact(GoalImpact.ANY).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -10,22 +10,17 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
 /// A group holds on to its node with the stickiness of all of its members, and is drawn to another one by its colocation once.
-final class Res41FollowsThePromotion implements Rule {
+final class Res41FollowsThePromotion extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-41";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res41FollowsThePromotion() {
+        super(declare("RES-41").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

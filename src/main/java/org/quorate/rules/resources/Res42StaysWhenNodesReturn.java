@@ -22,26 +22,20 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A preference that outweighs the stickiness interrupts a service twice for each failure. RES-13 speaks of virtual machines, and OPS-03 of
 /// what commands have left behind.
-final class Res42StaysWhenNodesReturn implements Rule {
+final class Res42StaysWhenNodesReturn extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-42";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res42StaysWhenNodesReturn() {
+        super(declare("RES-42").coverage(Coverage.WARNINGS));
     }
 
     @Override

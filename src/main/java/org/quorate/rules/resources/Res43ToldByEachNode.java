@@ -17,15 +17,14 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// An agent that watches its node's network tells of that node alone. Without a clone the others have no value.
-final class Res43ToldByEachNode implements Rule {
+final class Res43ToldByEachNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-43";
+    Res43ToldByEachNode() {
+        super(declare("RES-43"));
     }
 
     @Override

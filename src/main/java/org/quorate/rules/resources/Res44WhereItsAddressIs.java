@@ -14,12 +14,13 @@ import org.quorate.model.Nv;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
 /// Some parameters name an address that has to be on the resource's own node: it listens there, or announces it.
-final class Res44WhereItsAddressIs implements Rule {
+final class Res44WhereItsAddressIs extends BuiltInRule {
 
     private static final Set<String> OWN =
             Set.of("master_ip", "listen_address", "listen_addr", "listen_ip", "listen", "bind_address", "bind_addr",
@@ -27,14 +28,8 @@ final class Res44WhereItsAddressIs implements Rule {
                     "vip", "ip",
                     "address", "secondary_private_ip", "private_ip_address", "alias_ip");
 
-    @Override
-    public String id() {
-        return "RES-44";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res44WhereItsAddressIs() {
+        super(declare("RES-44").warnsOfFailedRecovery().goalImpact(GoalImpact.ANY));
     }
 
     @Override

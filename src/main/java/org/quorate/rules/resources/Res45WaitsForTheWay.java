@@ -7,19 +7,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A proxy is there to be reached by its address: who waits for the one needs the other.
-final class Res45WaitsForTheWay implements Rule {
+final class Res45WaitsForTheWay extends BuiltInRule {
 
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "RES-45";
+    Res45WaitsForTheWay() {
+        super(declare("RES-45"));
     }
 
     @Override

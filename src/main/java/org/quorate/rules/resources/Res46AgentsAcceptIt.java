@@ -10,22 +10,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Res46AgentsAcceptIt implements Rule {
+final class Res46AgentsAcceptIt extends BuiltInRule {
 
     private static final Pattern QUOTED = Pattern.compile("[“”„‘’].*[“”″‘’′]");
 
-    @Override
-    public String id() {
-        return "RES-46";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
+    Res46AgentsAcceptIt() {
+        super(declare("RES-46").inputs(RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS)).goalImpact(GoalImpact.ANY)
+                .caseImpact(GoalImpact.SIMULATED, "no-start"));
     }
 
     @Override

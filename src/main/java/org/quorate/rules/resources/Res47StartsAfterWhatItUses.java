@@ -16,21 +16,18 @@ import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Res47StartsAfterWhatItUses implements Rule {
+final class Res47StartsAfterWhatItUses extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-47";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res47StartsAfterWhatItUses() {
+        super(declare("RES-47").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART).caseImpact(GoalImpact.KNOWN_FAULT, "unordered")
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

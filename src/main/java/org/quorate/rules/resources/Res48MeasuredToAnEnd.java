@@ -12,16 +12,15 @@ import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res48MeasuredToAnEnd implements Rule {
+final class Res48MeasuredToAnEnd extends BuiltInRule {
 
     private static final String STRATEGY = "node-health-strategy";
 
-    @Override
-    public String id() {
-        return "RES-48";
+    Res48MeasuredToAnEnd() {
+        super(declare("RES-48"));
     }
 
     @Override

@@ -10,18 +10,17 @@ import org.quorate.analysis.VolumeWriters;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Ranges;
 
 /// RES-17 and RES-25 say the same of virtual machines and addresses.
-final class Res49OneThingOnce implements Rule {
+final class Res49OneThingOnce extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-49";
+    Res49OneThingOnce() {
+        super(declare("RES-49"));
     }
 
     @Override

@@ -14,18 +14,17 @@ import org.quorate.analysis.SlowOperations;
 import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res50OperationsDoTheirWork implements Rule {
+final class Res50OperationsDoTheirWork extends BuiltInRule {
 
     private static final Set<String> ONCE = Set.of("start", "stop", "promote", "demote", "migrate_to", "migrate_from");
     /// a moment of load outlasts less, in milliseconds
     private static final long SHORTEST = 10_000;
 
-    @Override
-    public String id() {
-        return "RES-50";
+    Res50OperationsDoTheirWork() {
+        super(declare("RES-50"));
     }
 
     @Override

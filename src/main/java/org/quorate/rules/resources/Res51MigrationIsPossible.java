@@ -8,14 +8,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res51MigrationIsPossible implements Rule {
+final class Res51MigrationIsPossible extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-51";
+    Res51MigrationIsPossible() {
+        super(declare("RES-51"));
     }
 
     @Override

@@ -15,14 +15,13 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res52AddressLeadsToService implements Rule {
+final class Res52AddressLeadsToService extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-52";
+    Res52AddressLeadsToService() {
+        super(declare("RES-52"));
     }
 
     @Override

@@ -3,14 +3,13 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res53ReplicasHaveAMajority implements Rule {
+final class Res53ReplicasHaveAMajority extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-53";
+    Res53ReplicasHaveAMajority() {
+        super(declare("RES-53"));
     }
 
     @Override

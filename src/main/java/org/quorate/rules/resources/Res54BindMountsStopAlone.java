@@ -5,18 +5,17 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
 /// Agents are taken to be as old as the Pacemaker beside them.
-final class Res54BindMountsStopAlone implements Rule {
+final class Res54BindMountsStopAlone extends BuiltInRule {
 
     private static final String FORCE = "force_unmount";
 
-    @Override
-    public String id() {
-        return "RES-54";
+    Res54BindMountsStopAlone() {
+        super(declare("RES-54"));
     }
 
     @Override

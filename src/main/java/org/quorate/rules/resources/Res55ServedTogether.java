@@ -23,22 +23,17 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
 /// RES-38 and RES-44 speak of services whose parameters say which files and addresses are theirs.
-final class Res55ServedTogether implements Rule {
+final class Res55ServedTogether extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-55";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res55ServedTogether() {
+        super(declare("RES-55").warnsOfFailedRecovery().goalImpact(GoalImpact.ANY));
     }
 
     @Override

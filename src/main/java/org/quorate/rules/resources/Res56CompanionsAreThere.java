@@ -3,14 +3,13 @@ package org.quorate.rules.resources;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.RequiredResources;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res56CompanionsAreThere implements Rule {
+final class Res56CompanionsAreThere extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-56";
+    Res56CompanionsAreThere() {
+        super(declare("RES-56"));
     }
 
     @Override

@@ -14,15 +14,14 @@ import org.quorate.model.Clone;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// RES-46 speaks of the clones in which an agent refuses to start.
-final class Res57ClonesFitTheirUse implements Rule {
+final class Res57ClonesFitTheirUse extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-57";
+    Res57ClonesFitTheirUse() {
+        super(declare("RES-57"));
     }
 
     @Override

@@ -17,15 +17,14 @@ import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// RES-34 speaks of a colocation without a score.
-final class Res58ConstraintsHaveAnEffect implements Rule {
+final class Res58ConstraintsHaveAnEffect extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-58";
+    Res58ConstraintsHaveAnEffect() {
+        super(declare("RES-58"));
     }
 
     @Override

@@ -4,20 +4,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// RES-47 speaks of services whose parameters say which files are theirs.
-final class Res59ServersWaitForFiles implements Rule {
+final class Res59ServersWaitForFiles extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-59";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res59ServersWaitForFiles() {
+        super(declare("RES-59").warnsOfFailedRecovery().goalImpact(GoalImpact.KNOWN_FAULT));
     }
 
     @Override

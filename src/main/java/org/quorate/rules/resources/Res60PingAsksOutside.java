@@ -10,15 +10,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.OwnAddresses;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Res60PingAsksOutside implements Rule {
+final class Res60PingAsksOutside extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-60";
+    Res60PingAsksOutside() {
+        super(declare("RES-60"));
     }
 
     @Override

@@ -7,20 +7,14 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res61GroupsHoldOneService implements Rule {
+final class Res61GroupsHoldOneService extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-61";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Res61GroupsHoldOneService() {
+        super(declare("RES-61").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -14,15 +14,14 @@ import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
 /// RES-39 speaks of the order of the central services and their replicator.
-final class Res62SapRecovers implements Rule {
+final class Res62SapRecovers extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-62";
+    Res62SapRecovers() {
+        super(declare("RES-62"));
     }
 
     @Override

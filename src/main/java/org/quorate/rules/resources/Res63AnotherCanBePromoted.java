@@ -12,8 +12,8 @@ import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Role;
@@ -23,11 +23,10 @@ import org.quorate.text.Names;
 
 /// Asks the scheduler whether constraints on the promoted role leave a node for it, also after the loss of the first one. OPS-03 and
 /// OPS-08 speak of what commands and DRBD have left behind.
-final class Res63AnotherCanBePromoted implements Rule {
+final class Res63AnotherCanBePromoted extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-63";
+    Res63AnotherCanBePromoted() {
+        super(declare("RES-63"));
     }
 
     @Override

@@ -12,16 +12,15 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// A colocation the wrong way round shows where others need its resource too.
-final class Res64SharedFollowsNoUser implements Rule {
+final class Res64SharedFollowsNoUser extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-64";
+    Res64SharedFollowsNoUser() {
+        super(declare("RES-64"));
     }
 
     @Override

@@ -18,9 +18,10 @@ import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.eligibility.Admission;
 import org.quorate.simulate.schedule.Assignment;
@@ -28,11 +29,10 @@ import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
 /// Compares the nodes of a dependent with those of its primary, and asks the scheduler whether the primary goes on without it.
-final class Res65DependentsCanFollow implements Rule {
+final class Res65DependentsCanFollow extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-65";
+    Res65DependentsCanFollow() {
+        super(declare("RES-65").fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -11,21 +11,21 @@ import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
 /// Finds agents in bundles whose node attributes move with the container although they describe the host or its data.
-final class Res66StateStaysWithTheHost implements Rule {
+final class Res66StateStaysWithTheHost extends BuiltInRule {
 
     private static final String TARGET = "container-attribute-target";
     private static final String HOST = "host";
     private static final Pattern VOLUME_OPTION = Pattern.compile("(?:^|\\s)(?:-v|--volume|--mount)[=\\s]+(\\S+)");
     private static final Pattern READ_ONLY = Pattern.compile("(.*[:,])?(ro|readonly)(=true)?(,.*)?");
 
-    @Override
-    public String id() {
-        return "RES-66";
+    Res66StateStaysWithTheHost() {
+        super(declare("RES-66").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -10,27 +10,22 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Compares the eligible nodes of a resource with the nodes that can reach its disks.
-final class Res67StorageIsAccessible implements Rule {
+final class Res67StorageIsAccessible extends BuiltInRule {
 
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "RES-67";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res67StorageIsAccessible() {
+        super(declare("RES-67").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART).caseImpact(GoalImpact.KNOWN_FAULT, "volume"));
     }
 
     @Override

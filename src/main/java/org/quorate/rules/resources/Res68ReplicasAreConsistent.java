@@ -10,22 +10,16 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
 import org.quorate.model.Replica.Mode;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-final class Res68ReplicasAreConsistent implements Rule {
+final class Res68ReplicasAreConsistent extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-68";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Res68ReplicasAreConsistent() {
+        super(declare("RES-68").inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

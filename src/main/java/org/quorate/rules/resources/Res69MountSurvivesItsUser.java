@@ -6,14 +6,13 @@ import org.quorate.agents.Asset;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res69MountSurvivesItsUser implements Rule {
+final class Res69MountSurvivesItsUser extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-69";
+    Res69MountSurvivesItsUser() {
+        super(declare("RES-69"));
     }
 
     @Override

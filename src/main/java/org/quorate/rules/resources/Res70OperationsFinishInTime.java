@@ -4,15 +4,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.TimedStep;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res70OperationsFinishInTime implements Rule {
+final class Res70OperationsFinishInTime extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-70";
+    Res70OperationsFinishInTime() {
+        super(declare("RES-70"));
     }
 
     /// Predictions show every failed recovery, but begin with all resources running even if one can never start.

@@ -2,19 +2,14 @@ package org.quorate.rules.resources;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Res71OperationsUsuallyFinishInTime implements Rule {
+final class Res71OperationsUsuallyFinishInTime extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-71";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Res71OperationsUsuallyFinishInTime() {
+        super(declare("RES-71").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART));
     }
 
     @Override

@@ -14,22 +14,16 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Score;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.HealthScores;
 
-final class Res72NodesAreHealthy implements Rule {
+final class Res72NodesAreHealthy extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "RES-72";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.PLACEMENT;
+    Res72NodesAreHealthy() {
+        super(declare("RES-72").coverage(Coverage.PLACEMENT));
     }
 
     @Override

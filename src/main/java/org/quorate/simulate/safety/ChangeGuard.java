@@ -40,7 +40,7 @@ public final class ChangeGuard {
         return ofFixWithoutFailures(before, after).comparingPlacement(finding, before, after);
     }
 
-    /// The same if [#keepsPlacement] is also asked for all that are not [exempt][ExemptRules].
+    /// The same if [#keepsPlacement] is also asked for all that are not [exempt][CheckedDesign#isExempt].
     public static ChangeGuard ofFixWithoutFailures(CheckedDesign before, CheckedDesign after) {
         return common(before, after, Set.of());
     }
@@ -99,7 +99,7 @@ public final class ChangeGuard {
     }
 
     private ChangeGuard comparingPlacement(Finding finding, CheckedDesign before, CheckedDesign after) {
-        return ExemptRules.cover(finding) ? this : comparing(() -> PlacementChanges.between(before, after));
+        return before.isExempt(finding) ? this : comparing(() -> PlacementChanges.between(before, after));
     }
 
     private ChangeGuard comparing(Supplier<List<Price>> comparison) {

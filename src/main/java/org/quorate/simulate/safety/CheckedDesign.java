@@ -32,6 +32,9 @@ public interface CheckedDesign {
     /// Whether a finding of a changed design could not be reported for this one, even if its cause was already present.
     boolean masks(Finding later);
 
+    /// Whether the fixes of the finding's rule are meant to change where resources can run.
+    boolean isExempt(Finding finding);
+
     /// Returns another design, checked by the same rules.
     CheckedDesign after(Design changed, Facts itsFacts);
 

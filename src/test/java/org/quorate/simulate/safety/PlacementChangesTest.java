@@ -127,9 +127,4 @@ class PlacementChangesTest {
         }
         return design;
     }
-
-    @Test
-    void eachExemptRuleExists() {
-        assertThat(ExemptRules.IDS).allMatch(id -> Rules.standard().page(id).isPresent());
-    }
 }

@@ -1,45 +1,25 @@
 package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen01FencingEnabled implements Rule {
+final class Fen01FencingEnabled extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-01";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.DANGER;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.ENABLES_FENCING);
-    }
-
-    @Override
-    public Set<Trait> suppresses() {
-        return Set.of(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.FENCING_METHOD);
+    Fen01FencingEnabled() {
+        super(declare("FEN-01").inputs(RequiredInputs.CIB.only()).coverage(Coverage.DANGER).traits(Trait.ENABLES_FENCING)
+                .suppresses(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.FENCING_METHOD).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -1,39 +1,23 @@
 package org.quorate.rules.fencing.coverage;
 
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen02AnyDevice implements Rule {
+final class Fen02AnyDevice extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-02";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.FENCING;
+    Fen02AnyDevice() {
+        super(declare("FEN-02").coverage(Coverage.FENCING).traits(Trait.NO_FENCE_DEVICE)
+                .suppresses(Trait.UNCOVERED_NODE, Trait.FENCING_METHOD));
     }
 
     /// If the input does not show the fence devices, predictions assume working ones.
     @Override
     public Coverage coverage(Facts facts) {
         return facts.fencing().isKnown() ? coverage() : Coverage.NONE;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FENCE_DEVICE);
-    }
-
-    @Override
-    public Set<Trait> suppresses() {
-        return Set.of(Trait.UNCOVERED_NODE, Trait.FENCING_METHOD);
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
@@ -10,31 +9,15 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
-final class Fen04RemoteNodesCovered implements Rule {
+final class Fen04RemoteNodesCovered extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-04";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.FENCING;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.UNCOVERED_NODE);
-    }
-
-    @Override
-    public Set<Trait> suppresses() {
-        return Set.of(Trait.FENCING_METHOD);
+    Fen04RemoteNodesCovered() {
+        super(declare("FEN-04").coverage(Coverage.FENCING).traits(Trait.UNCOVERED_NODE).suppresses(Trait.FENCING_METHOD));
     }
 
     @Override

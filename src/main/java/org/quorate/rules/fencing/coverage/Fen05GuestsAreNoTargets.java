@@ -5,23 +5,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
-final class Fen05GuestsAreNoTargets implements Rule {
+final class Fen05GuestsAreNoTargets extends BuiltInRule {
 
     private static final String IMPACT = "This has no effect: Pacemaker fences a guest node by restarting its virtual machine.";
 
-    @Override
-    public String id() {
-        return "FEN-05";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Fen05GuestsAreNoTargets() {
+        super(declare("FEN-05").inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

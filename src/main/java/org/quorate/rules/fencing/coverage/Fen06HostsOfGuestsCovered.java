@@ -2,34 +2,22 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen06HostsOfGuestsCovered implements Rule {
+final class Fen06HostsOfGuestsCovered extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-06";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.FENCING;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.UNCOVERED_NODE);
+    Fen06HostsOfGuestsCovered() {
+        super(declare("FEN-06").coverage(Coverage.FENCING).traits(Trait.UNCOVERED_NODE));
     }
 
     @Override

@@ -7,11 +7,13 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen07GuestDiesWithItsHost implements Rule {
+final class Fen07GuestDiesWithItsHost extends BuiltInRule {
 
     /// `qemu+ssh://host/system` and the like: a machine is named between the slashes
     private static final Pattern REMOTE = Pattern.compile("([a-z]+)(?:\\+[a-z0-9]+)?://[^/?]+/?");
@@ -19,9 +21,8 @@ final class Fen07GuestDiesWithItsHost implements Rule {
     /// The libvirt drivers that can run a VM on the cluster node. Others, such as `esx` and `hyperv`, need a server.
     private static final Set<String> LOCAL_DRIVERS = Set.of("qemu", "xen", "lxc");
 
-    @Override
-    public String id() {
-        return "FEN-07";
+    Fen07GuestDiesWithItsHost() {
+        super(declare("FEN-07").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -5,15 +5,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.Unmanaged;
 
-final class Fen08GuestVmManaged implements Rule {
+final class Fen08GuestVmManaged extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-08";
+    Fen08GuestVmManaged() {
+        super(declare("FEN-08").fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -12,31 +11,21 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.NodeAliases;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.rules.fencing.TargetRemedy;
 
-final class Fen09TargetsExist implements Rule {
+final class Fen09TargetsExist extends BuiltInRule {
 
     /// what is no name is a matter of FEN-12
     private static final Pattern NAME = Pattern.compile("[\\w.-]+");
 
-    @Override
-    public String id() {
-        return "FEN-09";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Fen09TargetsExist() {
+        super(declare("FEN-09").inputs(RequiredInputs.CIB.andNodes()).goalImpact(GoalImpact.SIMULATED).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -2,30 +2,25 @@ package org.quorate.rules.fencing.coverage;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.TargetRemedy;
 
-final class Fen13SingleTargetNamed implements Rule {
+final class Fen13SingleTargetNamed extends BuiltInRule {
 
     private static final String IMPACT = "Pacemaker can use the device for any node, so it can power off the wrong host.";
 
-    @Override
-    public String id() {
-        return "FEN-13";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.WRONG_TARGET);
+    Fen13SingleTargetNamed() {
+        super(declare("FEN-13").goalImpact(GoalImpact.FENCING).traits(Trait.WRONG_TARGET).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -6,22 +6,17 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterPart;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.TargetRemedy;
 
-final class Fen14StaticListHasList implements Rule {
+final class Fen14StaticListHasList extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-14";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen14StaticListHasList() {
+        super(declare("FEN-14").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -7,15 +7,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen16DevicesOnClusterNodes implements Rule {
+final class Fen16DevicesOnClusterNodes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-16";
+    Fen16DevicesOnClusterNodes() {
+        super(declare("FEN-16").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -10,17 +10,17 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.HealthScores;
 
-final class Fen17DeviceUsable implements Rule {
+final class Fen17DeviceUsable extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-17";
+    Fen17DeviceUsable() {
+        super(declare("FEN-17").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

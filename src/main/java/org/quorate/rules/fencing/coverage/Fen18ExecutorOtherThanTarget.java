@@ -6,14 +6,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen18ExecutorOtherThanTarget implements Rule {
+final class Fen18ExecutorOtherThanTarget extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-18";
+    Fen18ExecutorOtherThanTarget() {
+        super(declare("FEN-18").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

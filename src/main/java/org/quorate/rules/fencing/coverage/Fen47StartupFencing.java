@@ -3,21 +3,17 @@ package org.quorate.rules.fencing.coverage;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Fen47StartupFencing implements Rule {
+final class Fen47StartupFencing extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-47";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Fen47StartupFencing() {
+        super(declare("FEN-47").inputs(RequiredInputs.CIB.only()).goalImpact(GoalImpact.FENCING).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

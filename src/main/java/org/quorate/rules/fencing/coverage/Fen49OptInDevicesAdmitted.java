@@ -6,15 +6,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen49OptInDevicesAdmitted implements Rule {
+final class Fen49OptInDevicesAdmitted extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-49";
+    Fen49OptInDevicesAdmitted() {
+        super(declare("FEN-49").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

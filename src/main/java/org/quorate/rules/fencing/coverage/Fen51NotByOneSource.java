@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -13,29 +12,18 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// DOM-02 speaks of nodes that fail together with the power, DOM-10 of nodes with several levels.
-final class Fen51NotByOneSource implements Rule {
+final class Fen51NotByOneSource extends BuiltInRule {
 
     private static final String IMPACT = "If a node fails during that time, its resources cannot be recovered.";
 
-    @Override
-    public String id() {
-        return "FEN-51";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
+    Fen51NotByOneSource() {
+        super(declare("FEN-51").coverage(Coverage.WARNINGS).traits(Trait.FENCING_METHOD));
     }
 
     @Override

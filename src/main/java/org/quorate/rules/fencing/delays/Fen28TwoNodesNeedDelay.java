@@ -1,39 +1,23 @@
 package org.quorate.rules.fencing.delays;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen28TwoNodesNeedDelay implements Rule {
+final class Fen28TwoNodesNeedDelay extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-28";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andCorosync();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD, Trait.FENCE_RACE);
+    Fen28TwoNodesNeedDelay() {
+        super(declare("FEN-28").inputs(RequiredInputs.CIB.andCorosync()).coverage(Coverage.WARNINGS)
+                .traits(Trait.FENCING_METHOD, Trait.FENCE_RACE));
     }
 
     @Override

@@ -5,26 +5,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Fen29DelaysDiffer implements Rule {
+final class Fen29DelaysDiffer extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-29";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andCorosync();
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Fen29DelaysDiffer() {
+        super(declare("FEN-29").inputs(RequiredInputs.CIB.andCorosync()).coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -6,21 +6,15 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Nv;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen30PriorityDelayEffective implements Rule {
+final class Fen30PriorityDelayEffective extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-30";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Fen30PriorityDelayEffective() {
+        super(declare("FEN-30").coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -6,17 +6,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.DeviceDelays;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen31DelaysOnlyForTwo implements Rule {
+final class Fen31DelaysOnlyForTwo extends BuiltInRule {
 
     private static final List<String> DELAYS = List.of(DeviceDelays.BASE, DeviceDelays.MAX);
 
-    @Override
-    public String id() {
-        return "FEN-31";
+    Fen31DelaysOnlyForTwo() {
+        super(declare("FEN-31"));
     }
 
     @Override

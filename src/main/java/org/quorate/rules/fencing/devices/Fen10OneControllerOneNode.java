@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -13,27 +12,19 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Fen10OneControllerOneNode implements Rule {
+final class Fen10OneControllerOneNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-10";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
+    Fen10OneControllerOneNode() {
+        super(declare("FEN-10").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.FENCING)
+                .traits(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

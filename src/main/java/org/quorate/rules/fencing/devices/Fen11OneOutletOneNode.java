@@ -14,31 +14,22 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen11OneOutletOneNode implements Rule {
+final class Fen11OneOutletOneNode extends BuiltInRule {
 
     private record Place(String caseId, String option, String kind, String value, String unit) {
     }
 
-    @Override
-    public String id() {
-        return "FEN-11";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
+    Fen11OneOutletOneNode() {
+        super(declare("FEN-11").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.FENCING)
+                .traits(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET));
     }
 
     @Override

@@ -12,14 +12,15 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.OptionHistory;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.text.Names;
 
-final class Fen12HostMapSyntax implements Rule {
+final class Fen12HostMapSyntax extends BuiltInRule {
 
     private static final String MAP = FenceTargets.HOST_MAP;
     private static final String LIST = FenceTargets.HOST_LIST;
@@ -33,14 +34,8 @@ final class Fen12HostMapSyntax implements Rule {
 
     private static final Pattern WITHOUT_PORT = Pattern.compile("(?:^|;|(?<!\\\\)\\s)[^:=;\\s]+[:=]?(?:[;\\s]|$)");
 
-    @Override
-    public String id() {
-        return "FEN-12";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen12HostMapSyntax() {
+        super(declare("FEN-12").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.FENCING));
     }
 
     @Override

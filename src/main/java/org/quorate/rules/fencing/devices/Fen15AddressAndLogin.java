@@ -11,22 +11,17 @@ import org.quorate.analysis.FenceLogin;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Pdu;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen15AddressAndLogin implements Rule {
+final class Fen15AddressAndLogin extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-15";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen15AddressAndLogin() {
+        super(declare("FEN-15").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -14,15 +14,14 @@ import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.TicketConstraint;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen19DevicesStandAlone implements Rule {
+final class Fen19DevicesStandAlone extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-19";
+    Fen19DevicesStandAlone() {
+        super(declare("FEN-19"));
     }
 
     @Override

@@ -1,25 +1,19 @@
 package org.quorate.rules.fencing.devices;
 
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen27NotBySoftwareAlone implements Rule {
+final class Fen27NotBySoftwareAlone extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-27";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
+    Fen27NotBySoftwareAlone() {
+        super(declare("FEN-27").goalImpact(GoalImpact.SIMULATED).traits(Trait.FENCING_METHOD));
     }
 
     @Override

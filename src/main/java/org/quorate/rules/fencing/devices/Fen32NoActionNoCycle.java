@@ -6,21 +6,16 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen32NoActionNoCycle implements Rule {
+final class Fen32NoActionNoCycle extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-32";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen32NoActionNoCycle() {
+        super(declare("FEN-32").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     /// Source: daemons/fenced/fenced_commands.c (`xml2device_params`)

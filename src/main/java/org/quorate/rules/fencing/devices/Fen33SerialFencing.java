@@ -7,18 +7,17 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Fen33SerialFencing implements Rule {
+final class Fen33SerialFencing extends BuiltInRule {
 
     /// fewer are seldom lost at once
     private static final int MANY = 4;
 
-    @Override
-    public String id() {
-        return "FEN-33";
+    Fen33SerialFencing() {
+        super(declare("FEN-33"));
     }
 
     @Override

@@ -1,27 +1,21 @@
 package org.quorate.rules.fencing.devices;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Trait;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen34VirtualMembersFenced implements Rule {
+final class Fen34VirtualMembersFenced extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-34";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.INEFFECTIVE_DEVICE);
+    Fen34VirtualMembersFenced() {
+        super(declare("FEN-34").goalImpact(GoalImpact.FENCING).traits(Trait.INEFFECTIVE_DEVICE));
     }
 
     @Override

@@ -4,15 +4,15 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen35FabricNeedsUnfencing implements Rule {
+final class Fen35FabricNeedsUnfencing extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-35";
+    Fen35FabricNeedsUnfencing() {
+        super(declare("FEN-35").goalImpact(GoalImpact.FENCING));
     }
 
     @Override

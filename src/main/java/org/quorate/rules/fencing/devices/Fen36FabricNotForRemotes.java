@@ -6,15 +6,15 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
-final class Fen36FabricNotForRemotes implements Rule {
+final class Fen36FabricNotForRemotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-36";
+    Fen36FabricNotForRemotes() {
+        super(declare("FEN-36").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -3,15 +3,16 @@ package org.quorate.rules.fencing.devices;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen37UnfencingNeedsFencing implements Rule {
+final class Fen37UnfencingNeedsFencing extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-37";
+    Fen37UnfencingNeedsFencing() {
+        super(declare("FEN-37").goalImpact(GoalImpact.FENCING).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -8,15 +8,14 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen48OnePlainSet implements Rule {
+final class Fen48OnePlainSet extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-48";
+    Fen48OnePlainSet() {
+        super(declare("FEN-48"));
     }
 
     @Override

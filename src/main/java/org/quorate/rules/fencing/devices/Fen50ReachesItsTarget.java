@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.devices;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
@@ -19,23 +18,20 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.rules.fencing.TargetRemedy;
 
-final class Fen50ReachesItsTarget implements Rule {
+final class Fen50ReachesItsTarget extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-50";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
+    Fen50ReachesItsTarget() {
+        super(declare("FEN-50").goalImpact(GoalImpact.FENCING).traits(Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET)
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -8,14 +8,14 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen53NoPretence implements Rule {
+final class Fen53NoPretence extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-53";
+    Fen53NoPretence() {
+        super(declare("FEN-53").goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -15,14 +15,14 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// Management controllers and power units have small computers that take few connections.
-final class Fen54MeasuredMonitors implements Rule {
+final class Fen54MeasuredMonitors extends BuiltInRule {
 
     private static final String TIMEOUT = "timeout";
     /// counts for the monitor instead of its own timeout
@@ -35,9 +35,8 @@ final class Fen54MeasuredMonitors implements Rule {
     /// what Pacemaker gives an operation that says nothing
     private static final long TIME = 20_000;
 
-    @Override
-    public String id() {
-        return "FEN-54";
+    Fen54MeasuredMonitors() {
+        super(declare("FEN-54"));
     }
 
     @Override

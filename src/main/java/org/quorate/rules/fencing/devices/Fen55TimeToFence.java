@@ -18,26 +18,21 @@ import org.quorate.analysis.Platform;
 import org.quorate.analysis.TimedStep;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
 /// Reports fencing that may time out. FEN-40 and FEN-58 report the devices that always do.
-final class Fen55TimeToFence implements Rule {
+final class Fen55TimeToFence extends BuiltInRule {
 
     /// The time that a fix adds to what a device needs, in ms.
     private static final long MARGIN = 40_000;
     private static final String KDUMP = "kdump";
     private static final String IMPACT = "If %s expires first, fencing fails and the resources of the node are not recovered.";
 
-    @Override
-    public String id() {
-        return "FEN-55";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Fen55TimeToFence() {
+        super(declare("FEN-55").warnsOfFailedRecovery().goalImpact(GoalImpact.FENCING).caseImpact(GoalImpact.HARMLESS, KDUMP));
     }
 
     @Override

@@ -16,22 +16,17 @@ import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.text.Names;
 
-final class Fen57TargetsByTheirId implements Rule {
+final class Fen57TargetsByTheirId extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-57";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen57TargetsByTheirId() {
+        super(declare("FEN-57").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

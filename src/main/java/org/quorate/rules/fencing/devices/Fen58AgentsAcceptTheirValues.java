@@ -7,20 +7,15 @@ import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceValues;
 import org.quorate.model.ClusterPart;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Fen58AgentsAcceptTheirValues implements Rule {
+final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-58";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen58AgentsAcceptTheirValues() {
+        super(declare("FEN-58").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

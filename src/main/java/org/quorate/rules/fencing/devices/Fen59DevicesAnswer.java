@@ -11,27 +11,18 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen59DevicesAnswer implements Rule {
+final class Fen59DevicesAnswer extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-59";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen59DevicesAnswer() {
+        super(declare("FEN-59").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).warnsOfFailedRecovery()
+                .goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -13,23 +13,18 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 
 /// Finds fence devices that need an address or VM which the cluster itself moves. FEN-59 reports a BMC with such an address.
-final class Fen63NotByAFloatingAddress implements Rule {
+final class Fen63NotByAFloatingAddress extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-63";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Fen63NotByAFloatingAddress() {
+        super(declare("FEN-63").warnsOfFailedRecovery().goalImpact(GoalImpact.FENCING));
     }
 
     @Override

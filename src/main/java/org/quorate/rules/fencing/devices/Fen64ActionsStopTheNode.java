@@ -11,22 +11,19 @@ import org.quorate.analysis.FenceActions.Substitution;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Fen64ActionsStopTheNode implements Rule {
+final class Fen64ActionsStopTheNode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-64";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS, ClusterPart.FENCING_LEVELS);
+    Fen64ActionsStopTheNode() {
+        super(declare("FEN-64").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS, ClusterPart.FENCING_LEVELS))
+                .goalImpact(GoalImpact.FENCING).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

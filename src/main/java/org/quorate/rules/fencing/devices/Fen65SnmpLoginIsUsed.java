@@ -11,14 +11,15 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen65SnmpLoginIsUsed implements Rule {
+final class Fen65SnmpLoginIsUsed extends BuiltInRule {
 
     private static final String VERSION = "snmp_version";
     private static final String COMMUNITY = "community";
@@ -28,19 +29,9 @@ final class Fen65SnmpLoginIsUsed implements Rule {
     private static final List<String> PRIVACY = List.of("snmp_priv_passwd", "snmp_priv_passwd_script");
     private static final List<String> LOGIN = Stream.of(USER, PASSWORD, PRIVACY).flatMap(List::stream).toList();
 
-    @Override
-    public String id() {
-        return "FEN-65";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
+    Fen65SnmpLoginIsUsed() {
+        super(declare("FEN-65").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).warnsOfFailedRecovery()
+                .goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -7,24 +7,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Numbers;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.safety.ChangeGuard;
 
-final class Fen20LevelIndex implements Rule {
+final class Fen20LevelIndex extends BuiltInRule {
 
     private static final int LAST = 9;
 
-    @Override
-    public String id() {
-        return "FEN-20";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only();
+    Fen20LevelIndex() {
+        super(declare("FEN-20").inputs(RequiredInputs.CIB.only()).goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -12,28 +11,18 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 
-final class Fen21LevelReferences implements Rule {
+final class Fen21LevelReferences extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-21";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+    Fen21LevelReferences() {
+        super(declare("FEN-21").inputs(RequiredInputs.CIB.andNodes()).goalImpact(GoalImpact.SIMULATED).traits(Trait.MISSPELLING));
     }
 
     @Override

@@ -9,17 +9,17 @@ import org.quorate.analysis.Verdict.Cause;
 import org.quorate.fencing.Outlets;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.rules.fencing.TargetRemedy;
 import org.quorate.simulate.fencing.FencingBuilder;
 
-final class Fen22LevelDeviceCoversTarget implements Rule {
+final class Fen22LevelDeviceCoversTarget extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-22";
+    Fen22LevelDeviceCoversTarget() {
+        super(declare("FEN-22").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

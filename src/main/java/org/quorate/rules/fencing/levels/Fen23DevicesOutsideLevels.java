@@ -12,27 +12,16 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.simulate.fencing.FencingBuilder;
 
-final class Fen23DevicesOutsideLevels implements Rule {
+final class Fen23DevicesOutsideLevels extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-23";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
+    Fen23DevicesOutsideLevels() {
+        super(declare("FEN-23").coverage(Coverage.WARNINGS).traits(Trait.FENCING_METHOD));
     }
 
     @Override

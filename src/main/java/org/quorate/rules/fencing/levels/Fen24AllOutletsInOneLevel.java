@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -15,28 +14,20 @@ import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Fen24AllOutletsInOneLevel implements Rule {
+final class Fen24AllOutletsInOneLevel extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-24";
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.POWER_SUPPLIES;
+    Fen24AllOutletsInOneLevel() {
+        super(declare("FEN-24").missingData(MissingData.POWER_SUPPLIES).goalImpact(GoalImpact.FENCING).traits(Trait.FENCING_METHOD)
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

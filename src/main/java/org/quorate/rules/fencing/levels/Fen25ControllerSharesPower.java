@@ -1,7 +1,6 @@
 package org.quorate.rules.fencing.levels;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -10,37 +9,18 @@ import org.quorate.analysis.Verdict;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 
-final class Fen25ControllerSharesPower implements OutageRule {
+final class Fen25ControllerSharesPower extends BuiltInRule implements OutageRule {
 
-    @Override
-    public String id() {
-        return "FEN-25";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.FENCING;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
-    }
-
-    /// The finding names the node, which can lose its BMC with any power source.
-    @Override
-    public Optional<FailureKind> failureKind() {
-        return Optional.of(FailureKind.POWER);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.POWER_SUPPLIES;
+    Fen25ControllerSharesPower() {
+        // The finding names the node, which can lose its BMC with any power source.
+        super(declare("FEN-25").missingData(MissingData.POWER_SUPPLIES).coverage(Coverage.FENCING).failureKind(FailureKind.POWER)
+                .traits(Trait.FENCING_METHOD));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
@@ -13,31 +12,15 @@ import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen26PathApartFromLinks implements Rule {
+final class Fen26PathApartFromLinks extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-26";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.LINK_NETWORKS;
+    Fen26PathApartFromLinks() {
+        super(declare("FEN-26").missingData(MissingData.LINK_NETWORKS).coverage(Coverage.WARNINGS).traits(Trait.FENCING_METHOD));
     }
 
     @Override

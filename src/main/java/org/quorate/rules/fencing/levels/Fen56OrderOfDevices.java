@@ -13,21 +13,20 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.text.Names;
 
 /// Devices of different kinds that fence the same node, and nothing that says which is the first.
-final class Fen56OrderOfDevices implements Rule {
+final class Fen56OrderOfDevices extends BuiltInRule {
 
     private static final String RACE = "Pacemaker can try any device first, so a delay on only one of them does not prevent a fence race.";
     private static final String ORDER = "Use %s as fencing level 1 and %s as level 2";
 
-    @Override
-    public String id() {
-        return "FEN-56";
+    Fen56OrderOfDevices() {
+        super(declare("FEN-56"));
     }
 
     @Override

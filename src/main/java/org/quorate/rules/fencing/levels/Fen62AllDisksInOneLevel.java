@@ -9,16 +9,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.UncutDisks;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
 /// Finds storage fencing that succeeds after cutting off only some of the shared disks.
-final class Fen62AllDisksInOneLevel implements Rule {
+final class Fen62AllDisksInOneLevel extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-62";
+    Fen62AllDisksInOneLevel() {
+        super(declare("FEN-62").goalImpact(GoalImpact.FENCING));
     }
 
     @Override

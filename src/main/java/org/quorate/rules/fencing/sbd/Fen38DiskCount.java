@@ -6,21 +6,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Fen38DiskCount implements Rule {
+final class Fen38DiskCount extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-38";
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.SBD_DEVICE;
+    Fen38DiskCount() {
+        super(declare("FEN-38").missingData(MissingData.SBD_DEVICE));
     }
 
     @Override

@@ -9,20 +9,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen39DiskPlacement implements Rule {
+final class Fen39DiskPlacement extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-39";
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.SBD_DEVICE;
+    Fen39DiskPlacement() {
+        super(declare("FEN-39").missingData(MissingData.SBD_DEVICE).goalImpact(GoalImpact.FENCING));
     }
 
     @Override

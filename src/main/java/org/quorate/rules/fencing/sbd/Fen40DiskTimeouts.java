@@ -11,21 +11,22 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts.Limit;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.fencing.SbdSetup;
 
-final class Fen40DiskTimeouts implements Rule {
+final class Fen40DiskTimeouts extends BuiltInRule {
 
     private static final String TIMES_OUT = "Fencing can time out before it completes, so resources are not recovered.";
 
-    @Override
-    public String id() {
-        return "FEN-40";
+    Fen40DiskTimeouts() {
+        super(declare("FEN-40").goalImpact(GoalImpact.FENCING).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

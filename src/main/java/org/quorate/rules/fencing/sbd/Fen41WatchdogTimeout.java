@@ -6,16 +6,18 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.finding.Severity;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Fen41WatchdogTimeout implements Rule {
+final class Fen41WatchdogTimeout extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-41";
+    Fen41WatchdogTimeout() {
+        super(declare("FEN-41").goalImpact(GoalImpact.FENCING).caseImpact(GoalImpact.SIMULATED, "no-sbd", "too-short")
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -5,20 +5,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 
-final class Fen42WatchdogWithTwoNodes implements Rule {
+final class Fen42WatchdogWithTwoNodes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-42";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andCorosync();
+    Fen42WatchdogWithTwoNodes() {
+        super(declare("FEN-42").inputs(RequiredInputs.CIB.andCorosync()).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -4,22 +4,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Trait;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.RequirementRule;
 import org.quorate.rules.TieBreaker;
 import org.quorate.simulate.goal.Requirements;
 
-final class Fen43WatchdogWithEvenNodes implements RequirementRule {
+final class Fen43WatchdogWithEvenNodes extends BuiltInRule implements RequirementRule {
 
-    @Override
-    public String id() {
-        return "FEN-43";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andCorosync();
+    Fen43WatchdogWithEvenNodes() {
+        super(declare("FEN-43").inputs(RequiredInputs.CIB.andCorosync()).goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -8,25 +8,20 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Numbers;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.fencing.SbdSetup;
 
-final class Fen44WatchdogOutlastsQdevice implements Rule {
+final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
 
     /// ms, by default; corosync-qdevice(8)
     private static final int SYNC_TIMEOUT = 30_000;
 
-    @Override
-    public String id() {
-        return "FEN-44";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andCorosync();
+    Fen44WatchdogOutlastsQdevice() {
+        super(declare("FEN-44").inputs(RequiredInputs.CIB.andCorosync()).goalImpact(GoalImpact.FENCING));
     }
 
     @Override

@@ -5,20 +5,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen45HardwareWatchdog implements Rule {
+final class Fen45HardwareWatchdog extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-45";
-    }
-
-    @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.WATCHDOGS;
+    Fen45HardwareWatchdog() {
+        super(declare("FEN-45").missingData(MissingData.WATCHDOGS));
     }
 
     @Override

@@ -9,14 +9,13 @@ import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Severity;
 import org.quorate.model.Host;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen46SbdOnRemotes implements Rule {
+final class Fen46SbdOnRemotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-46";
+    Fen46SbdOnRemotes() {
+        super(declare("FEN-46"));
     }
 
     @Override

@@ -8,14 +8,14 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen52SbdRuns implements Rule {
+final class Fen52SbdRuns extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-52";
+    Fen52SbdRuns() {
+        super(declare("FEN-52").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

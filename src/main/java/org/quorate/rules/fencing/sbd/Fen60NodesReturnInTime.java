@@ -9,25 +9,19 @@ import org.quorate.fencing.SbdDefaults;
 import org.quorate.finding.Severity;
 import org.quorate.model.Sbd;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.fencing.SbdSetup;
 
-final class Fen60NodesReturnInTime implements Rule {
+final class Fen60NodesReturnInTime extends BuiltInRule {
 
     private static final String DELAY = SbdDefaults.DELAY_START;
     /// The shortest boot of a host, in ms.
     private static final long BOOT = 60_000;
 
-    @Override
-    public String id() {
-        return "FEN-60";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Fen60NodesReturnInTime() {
+        super(declare("FEN-60").inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

@@ -3,20 +3,14 @@ package org.quorate.rules.fencing.sbd;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen61SbdAsksPacemaker implements Rule {
+final class Fen61SbdAsksPacemaker extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-61";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Fen61SbdAsksPacemaker() {
+        super(declare("FEN-61").coverage(Coverage.WARNINGS));
     }
 
     @Override

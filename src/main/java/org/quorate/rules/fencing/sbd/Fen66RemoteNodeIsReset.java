@@ -11,6 +11,8 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.simulate.whatif.WhatIf;
@@ -18,13 +20,12 @@ import org.quorate.simulate.whatif.reach.RemotesAtRisk;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Ranges;
 
-final class Fen66RemoteNodeIsReset implements OutageRule {
+final class Fen66RemoteNodeIsReset extends BuiltInRule implements OutageRule {
     private static final String CONSEQUENCE =
             "Diskless SBD does not reset a running remote node. Pacemaker assumes it fenced anyway, so its resources run twice.";
 
-    @Override
-    public String id() {
-        return "FEN-66";
+    Fen66RemoteNodeIsReset() {
+        super(declare("FEN-66").goalImpact(GoalImpact.FENCING));
     }
 
     @Override

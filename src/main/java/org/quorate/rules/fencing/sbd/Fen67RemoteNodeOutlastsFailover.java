@@ -5,21 +5,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Ranges;
 
-final class Fen67RemoteNodeOutlastsFailover implements Rule {
+final class Fen67RemoteNodeOutlastsFailover extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "FEN-67";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Fen67RemoteNodeOutlastsFailover() {
+        super(declare("FEN-67").coverage(Coverage.WARNINGS));
     }
 
     /// For a version that can be a later one, FEN-66 and the predictions name the assumption.

@@ -2,15 +2,15 @@ package org.quorate.rules.quorum.device;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo09DeviceExcludesOptions implements Rule {
+final class Quo09DeviceExcludesOptions extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-09";
+    Quo09DeviceExcludesOptions() {
+        super(declare("QUO-09").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

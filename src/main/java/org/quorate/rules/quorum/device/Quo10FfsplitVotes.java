@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo10FfsplitVotes implements Rule {
+final class Quo10FfsplitVotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-10";
+    Quo10FfsplitVotes() {
+        super(declare("QUO-10").goalImpact(GoalImpact.NODE_LOSS));
     }
 
     @Override

@@ -3,16 +3,15 @@ package org.quorate.rules.quorum.device;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 
-final class Quo11FfsplitForEvenNumbers implements Rule {
+final class Quo11FfsplitForEvenNumbers extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-11";
+    Quo11FfsplitForEvenNumbers() {
+        super(declare("QUO-11"));
     }
 
     @Override

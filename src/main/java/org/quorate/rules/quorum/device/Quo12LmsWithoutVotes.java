@@ -3,15 +3,15 @@ package org.quorate.rules.quorum.device;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo12LmsWithoutVotes implements Rule {
+final class Quo12LmsWithoutVotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-12";
+    Quo12LmsWithoutVotes() {
+        super(declare("QUO-12").goalImpact(GoalImpact.NODE_LOSS));
     }
 
     @Override

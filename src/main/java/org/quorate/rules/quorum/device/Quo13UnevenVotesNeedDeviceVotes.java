@@ -2,15 +2,15 @@ package org.quorate.rules.quorum.device;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo13UnevenVotesNeedDeviceVotes implements Rule {
+final class Quo13UnevenVotesNeedDeviceVotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-13";
+    Quo13UnevenVotesNeedDeviceVotes() {
+        super(declare("QUO-13").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

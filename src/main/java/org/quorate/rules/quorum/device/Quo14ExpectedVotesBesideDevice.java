@@ -4,15 +4,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Numbers;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo14ExpectedVotesBesideDevice implements Rule {
+final class Quo14ExpectedVotesBesideDevice extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-14";
+    Quo14ExpectedVotesBesideDevice() {
+        super(declare("QUO-14").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.quorate.rules.quorum.device;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -12,16 +11,16 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Quo20PlaceOfArbiter implements Rule {
+final class Quo20PlaceOfArbiter extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-20";
+    Quo20PlaceOfArbiter() {
+        super(declare("QUO-20").missingData(MissingData.QNETD_LOCATION).goalImpact(GoalImpact.SIMULATED).traits(Trait.VOTES_FAIL_TOGETHER));
     }
 
     @Override
@@ -32,20 +31,10 @@ final class Quo20PlaceOfArbiter implements Rule {
     }
 
     @Override
-    public MissingData missingData(Facts facts) {
-        return MissingData.QNETD_LOCATION;
-    }
-
-    @Override
     public Optional<String> missing(Facts facts) {
         return facts.topology().quorumDevice()
                 .filter(device -> facts.endpoints().place(device).isEmpty() && onClusterNode(facts, device).isEmpty())
                 .map(device -> "The design does not specify the location of the qnetd host of %s.".formatted(device.name()));
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.VOTES_FAIL_TOGETHER);
     }
 
     @Override

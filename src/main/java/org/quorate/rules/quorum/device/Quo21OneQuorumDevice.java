@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.QuorumDevice;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Quo21OneQuorumDevice implements Rule {
+final class Quo21OneQuorumDevice extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "QUO-21";
+    Quo21OneQuorumDevice() {
+        super(declare("QUO-21").goalImpact(GoalImpact.NODE_LOSS));
     }
 
     @Override

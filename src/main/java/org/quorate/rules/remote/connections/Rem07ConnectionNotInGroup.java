@@ -3,15 +3,16 @@ package org.quorate.rules.remote.connections;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem07ConnectionNotInGroup implements Rule {
+final class Rem07ConnectionNotInGroup extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-07";
+    Rem07ConnectionNotInGroup() {
+        super(declare("REM-07").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

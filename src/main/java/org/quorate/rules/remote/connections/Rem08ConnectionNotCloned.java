@@ -4,15 +4,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Clone;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem08ConnectionNotCloned implements Rule {
+final class Rem08ConnectionNotCloned extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-08";
+    Rem08ConnectionNotCloned() {
+        super(declare("REM-08").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

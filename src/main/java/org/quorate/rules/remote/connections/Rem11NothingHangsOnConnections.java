@@ -21,17 +21,17 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.StartProbes;
 
-final class Rem11NothingHangsOnConnections implements Rule {
+final class Rem11NothingHangsOnConnections extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-11";
+    Rem11NothingHangsOnConnections() {
+        super(declare("REM-11").goalImpact(GoalImpact.ANY));
     }
 
     @Override

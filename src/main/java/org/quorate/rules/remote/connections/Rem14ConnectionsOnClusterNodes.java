@@ -9,15 +9,15 @@ import org.quorate.analysis.Remote;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem14ConnectionsOnClusterNodes implements Rule {
+final class Rem14ConnectionsOnClusterNodes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-14";
+    Rem14ConnectionsOnClusterNodes() {
+        super(declare("REM-14").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

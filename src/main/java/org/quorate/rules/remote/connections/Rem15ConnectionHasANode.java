@@ -8,15 +8,16 @@ import org.quorate.analysis.Remote;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem15ConnectionHasANode implements Rule {
+final class Rem15ConnectionHasANode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-15";
+    Rem15ConnectionHasANode() {
+        super(declare("REM-15").goalImpact(GoalImpact.SIMULATED).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -13,17 +13,16 @@ import org.quorate.analysis.Remote;
 import org.quorate.analysis.SiteCrossing;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Rem27RemotesAreNear implements Rule {
+final class Rem27RemotesAreNear extends BuiltInRule {
 
     /// ms; beyond what a stretched cluster is supported with
     private static final double FAR = 10;
 
-    @Override
-    public String id() {
-        return "REM-27";
+    Rem27RemotesAreNear() {
+        super(declare("REM-27"));
     }
 
     @Override

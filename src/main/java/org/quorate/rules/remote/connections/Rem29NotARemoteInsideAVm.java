@@ -9,15 +9,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Rem29NotARemoteInsideAVm implements Rule {
+final class Rem29NotARemoteInsideAVm extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-29";
+    Rem29NotARemoteInsideAVm() {
+        super(declare("REM-29"));
     }
 
     @Override

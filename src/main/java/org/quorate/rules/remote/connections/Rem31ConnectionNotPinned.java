@@ -4,14 +4,13 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Rem31ConnectionNotPinned implements Rule {
+final class Rem31ConnectionNotPinned extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-31";
+    Rem31ConnectionNotPinned() {
+        super(declare("REM-31"));
     }
 
     @Override

@@ -17,12 +17,13 @@ import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Ranges;
 
-final class Rem33ReconnectAfterRecovery implements Rule {
+final class Rem33ReconnectAfterRecovery extends BuiltInRule {
     private static final String INTERVAL = Reconnection.INTERVAL;
     private static final String NONE = "none";
 
@@ -32,14 +33,8 @@ final class Rem33ReconnectAfterRecovery implements Rule {
     private record EarlyAttempt(Primitive connection, long interval, long fencing, long round, boolean givesUp) {
     }
 
-    @Override
-    public String id() {
-        return "REM-33";
-    }
-
-    @Override
-    public boolean warnsOfFailedRecovery() {
-        return true;
+    Rem33ReconnectAfterRecovery() {
+        super(declare("REM-33").warnsOfFailedRecovery().goalImpact(GoalImpact.SLOW_FENCING).caseImpact(GoalImpact.HARMLESS, NONE));
     }
 
     @Override

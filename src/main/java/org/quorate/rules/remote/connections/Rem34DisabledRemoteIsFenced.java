@@ -8,25 +8,20 @@ import org.quorate.analysis.Reconnection;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
-final class Rem34DisabledRemoteIsFenced implements Rule {
+final class Rem34DisabledRemoteIsFenced extends BuiltInRule {
 
     private static final String TARGET_ROLE = "target-role";
 
-    @Override
-    public String id() {
-        return "REM-34";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    Rem34DisabledRemoteIsFenced() {
+        super(declare("REM-34").coverage(Coverage.WARNINGS).fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

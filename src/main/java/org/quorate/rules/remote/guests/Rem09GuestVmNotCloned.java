@@ -6,15 +6,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem09GuestVmNotCloned implements Rule {
+final class Rem09GuestVmNotCloned extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-09";
+    Rem09GuestVmNotCloned() {
+        super(declare("REM-09").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -5,16 +5,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Group;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Rem10GuestVmInGroup implements Rule {
+final class Rem10GuestVmInGroup extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-10";
+    Rem10GuestVmInGroup() {
+        super(declare("REM-10"));
     }
 
     @Override

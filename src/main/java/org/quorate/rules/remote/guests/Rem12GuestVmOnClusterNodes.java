@@ -9,15 +9,15 @@ import org.quorate.analysis.Remote;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem12GuestVmOnClusterNodes implements Rule {
+final class Rem12GuestVmOnClusterNodes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-12";
+    Rem12GuestVmOnClusterNodes() {
+        super(declare("REM-12").goalImpact(GoalImpact.SIMULATED));
     }
 
     @Override

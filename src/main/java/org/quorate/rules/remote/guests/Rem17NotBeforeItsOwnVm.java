@@ -3,15 +3,15 @@ package org.quorate.rules.remote.guests;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem17NotBeforeItsOwnVm implements Rule {
+final class Rem17NotBeforeItsOwnVm extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-17";
+    Rem17NotBeforeItsOwnVm() {
+        super(declare("REM-17").goalImpact(GoalImpact.ANY));
     }
 
     @Override

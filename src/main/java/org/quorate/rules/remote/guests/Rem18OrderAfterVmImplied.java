@@ -4,21 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem18OrderAfterVmImplied implements Rule {
+final class Rem18OrderAfterVmImplied extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-18";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Rem18OrderAfterVmImplied() {
+        super(declare("REM-18").inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

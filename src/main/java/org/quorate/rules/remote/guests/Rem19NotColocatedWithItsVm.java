@@ -4,15 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ColocationConstraint;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem19NotColocatedWithItsVm implements Rule {
+final class Rem19NotColocatedWithItsVm extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-19";
+    Rem19NotColocatedWithItsVm() {
+        super(declare("REM-19").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

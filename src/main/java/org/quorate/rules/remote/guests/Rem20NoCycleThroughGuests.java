@@ -6,16 +6,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.StartOrder;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Rem20NoCycleThroughGuests implements Rule {
+final class Rem20NoCycleThroughGuests extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-20";
+    Rem20NoCycleThroughGuests() {
+        super(declare("REM-20").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

@@ -7,23 +7,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.DisabledResources;
 import org.quorate.text.Names;
 
-final class Rem24GuestCanStart implements Rule {
+final class Rem24GuestCanStart extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-24";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.andNodes();
+    Rem24GuestCanStart() {
+        super(declare("REM-24").inputs(RequiredInputs.CIB.andNodes()).fixExemption(FixExemption.LIFTS_LEFTOVER_BAN));
     }
 
     @Override

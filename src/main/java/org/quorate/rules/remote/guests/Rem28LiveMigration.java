@@ -11,21 +11,20 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Rem28LiveMigration implements Rule {
+final class Rem28LiveMigration extends BuiltInRule {
 
     private static final String MIGRATE = "allow-migrate";
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "REM-28";
+    Rem28LiveMigration() {
+        super(declare("REM-28"));
     }
 
     @Override

@@ -10,17 +10,18 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Bundle;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
 
-final class Rem30Bundles implements Rule {
+final class Rem30Bundles extends BuiltInRule {
 
     private static final String PORT = "control-port";
 
-    @Override
-    public String id() {
-        return "REM-30";
+    Rem30Bundles() {
+        super(declare("REM-30").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.LIFTS_REPORTED_BAN));
     }
 
     @Override

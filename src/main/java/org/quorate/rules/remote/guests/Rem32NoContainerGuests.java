@@ -4,14 +4,13 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Remote;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Rem32NoContainerGuests implements Rule {
+final class Rem32NoContainerGuests extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-32";
+    Rem32NoContainerGuests() {
+        super(declare("REM-32"));
     }
 
     @Override

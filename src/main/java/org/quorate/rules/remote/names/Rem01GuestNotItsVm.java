@@ -5,15 +5,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.remote.FreeName;
 
-final class Rem01GuestNotItsVm implements Rule {
+final class Rem01GuestNotItsVm extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-01";
+    Rem01GuestNotItsVm() {
+        super(declare("REM-01").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

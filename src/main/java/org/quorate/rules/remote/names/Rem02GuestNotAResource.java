@@ -4,15 +4,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Renaming;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.remote.FreeName;
 
-final class Rem02GuestNotAResource implements Rule {
+final class Rem02GuestNotAResource extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-02";
+    Rem02GuestNotAResource() {
+        super(declare("REM-02").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

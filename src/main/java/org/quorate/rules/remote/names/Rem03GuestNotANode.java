@@ -3,15 +3,16 @@ package org.quorate.rules.remote.names;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.remote.FreeName;
 
-final class Rem03GuestNotANode implements Rule {
+final class Rem03GuestNotANode extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-03";
+    Rem03GuestNotANode() {
+        super(declare("REM-03").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

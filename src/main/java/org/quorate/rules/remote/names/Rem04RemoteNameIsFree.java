@@ -9,15 +9,16 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.remote.FreeName;
 
-final class Rem04RemoteNameIsFree implements Rule {
+final class Rem04RemoteNameIsFree extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-04";
+    Rem04RemoteNameIsFree() {
+        super(declare("REM-04").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

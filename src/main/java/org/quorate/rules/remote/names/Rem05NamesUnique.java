@@ -9,15 +9,16 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.rules.remote.FreeName;
 
-final class Rem05NamesUnique implements Rule {
+final class Rem05NamesUnique extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-05";
+    Rem05NamesUnique() {
+        super(declare("REM-05").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
     }
 
     @Override

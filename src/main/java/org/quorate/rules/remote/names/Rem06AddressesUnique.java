@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Rem06AddressesUnique implements Rule {
+final class Rem06AddressesUnique extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-06";
+    Rem06AddressesUnique() {
+        super(declare("REM-06").goalImpact(GoalImpact.ANY));
     }
 
     @Override

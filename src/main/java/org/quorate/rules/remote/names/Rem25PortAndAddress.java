@@ -21,17 +21,16 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
-final class Rem25PortAndAddress implements Rule {
+final class Rem25PortAndAddress extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-25";
+    Rem25PortAndAddress() {
+        super(declare("REM-25"));
     }
 
     @Override

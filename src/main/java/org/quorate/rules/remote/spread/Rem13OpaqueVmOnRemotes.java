@@ -5,14 +5,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Rem13OpaqueVmOnRemotes implements Rule {
+final class Rem13OpaqueVmOnRemotes extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-13";
+    Rem13OpaqueVmOnRemotes() {
+        super(declare("REM-13"));
     }
 
     @Override

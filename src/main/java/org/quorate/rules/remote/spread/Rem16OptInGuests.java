@@ -5,15 +5,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.LocationConstraint;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 
-final class Rem16OptInGuests implements Rule {
+final class Rem16OptInGuests extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-16";
+    Rem16OptInGuests() {
+        super(declare("REM-16"));
     }
 
     @Override

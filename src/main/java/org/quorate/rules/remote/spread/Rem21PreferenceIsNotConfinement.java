@@ -9,17 +9,17 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.faults.GuestPreference;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
+import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
-final class Rem21PreferenceIsNotConfinement implements Rule {
+final class Rem21PreferenceIsNotConfinement extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-21";
+    Rem21PreferenceIsNotConfinement() {
+        super(declare("REM-21").fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

@@ -16,26 +16,20 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Numbers;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-final class Rem22ResourcesSpread implements Rule {
+final class Rem22ResourcesSpread extends BuiltInRule {
 
     private static final int NAMED = 3;
 
-    @Override
-    public String id() {
-        return "REM-22";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.NOT_EVEN_INFO;
+    Rem22ResourcesSpread() {
+        super(declare("REM-22").coverage(Coverage.NOT_EVEN_INFO));
     }
 
     @Override

@@ -9,15 +9,14 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
 import org.quorate.analysis.ToldAttributes;
 import org.quorate.model.Clone;
+import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.trial.PlacementTrials;
 
-final class Rem23ClonesSpread implements Rule {
+final class Rem23ClonesSpread extends BuiltInRule {
 
-    @Override
-    public String id() {
-        return "REM-23";
+    Rem23ClonesSpread() {
+        super(declare("REM-23"));
     }
 
     @Override
