@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.diff.SummaryRow.Cell;
 import org.quorate.model.FailureKind;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.GoalScope;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalGap;
@@ -19,9 +21,10 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
+import org.quorate.text.Sentence;
 
 /// States for each kind of single failure whether two designs survive it, whatever their goals are. A design survives if it keeps
-/// quorum, can fence, and has all its services available again.
+/// quorum, can fence, and would meet the goal that all its services survive.
 final class FailureRows {
 
     private static final int NAMED = 2;
@@ -30,7 +33,7 @@ final class FailureRows {
     private FailureRows() {
     }
 
-    static List<SummaryRow> of(GoalMatrix before, GoalMatrix after) {
+    static List<SummaryRow> of(DesignCheck before, DesignCheck after) {
         List<SummaryRow> rows = new ArrayList<>();
         for (FailureKind kind : FailureKind.SINGLE) {
             Optional<Cell> old = cell(before, kind);
@@ -47,11 +50,22 @@ final class FailureRows {
         return Optional.of(names).filter(all -> all.size() > NAMED).flatMap(Ranges::range).orElseGet(() -> Names.first(names, NAMED));
     }
 
-    private static Optional<Cell> cell(GoalMatrix matrix, FailureKind kind) {
+    private static Optional<Cell> cell(DesignCheck check, FailureKind kind) {
+        GoalMatrix matrix = check.goals(GoalScope.ALL);
         List<GoalCell> cells = matrix.cells().stream().filter(cell -> cell.kind() == kind).toList();
         return matrix.columns().stream().filter(column -> column.kind() == kind && !column.failures().isEmpty()).findFirst()
-                .map(column -> outage(column, cells).or(() -> clusterHarm(column)).or(() -> doubt(column, cells)).orElseGet(() -> survival(
-                        cells)));
+                .map(column -> objection(column, cells).orElseGet(() -> asGoal(check, column, cells)));
+    }
+
+    private static Optional<Cell> objection(GoalColumn column, List<GoalCell> cells) {
+        return outage(column, cells).or(() -> clusterHarm(column)).or(() -> doubt(column, cells));
+    }
+
+    /// @param stated the cells with the goals of the design
+    private static Cell asGoal(DesignCheck check, GoalColumn column, List<GoalCell> stated) {
+        boolean isProved = stated.stream().allMatch(cell -> cell.mustSurvive() && cell.is(GoalVerdict.MET));
+        List<GoalCell> cells = isProved ? stated : check.ifRequired(column.kind()).cells();
+        return objection(column, cells).orElseGet(() -> survival(cells));
     }
 
     private static List<GoalTrial> trials(GoalCell cell) {
@@ -112,6 +126,14 @@ final class FailureRows {
         Optional<Downtime> longest = cells.stream().flatMap(cell -> trials(cell).stream())
                 .flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max);
         String outage = longest.map(time -> "longest outage " + time.brief()).orElse("no outage");
-        return Cell.of(GoalVerdict.MET, "Survives", outage + (cells.stream().anyMatch(GoalCell::mayLoseData) ? "; may lose data" : ""));
+        String detail = outage + (cells.stream().anyMatch(GoalCell::mayLoseData) ? "; may lose data" : "");
+        GoalVerdict verdict = cells.stream().flatMap(cell -> cell.verdict().stream()).min(Comparator.naturalOrder()).orElse(
+                GoalVerdict.MET);
+        return switch (verdict) {
+            case MET -> Cell.of(verdict, "Survives", detail);
+            // Without an outage, only the time limit of the whole cluster can be missed.
+            case NOT_MET -> Cell.of(verdict, "Too slow", detail);
+            case ACCEPTED, UNKNOWN -> Cell.of(verdict, Sentence.capitalised(verdict.text()), detail);
+        };
     }
 }

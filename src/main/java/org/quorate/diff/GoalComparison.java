@@ -108,7 +108,7 @@ final class GoalComparison {
     private VariantSummary summarise() {
         GoalMatrix allBefore = old.goals(GoalScope.ALL);
         GoalMatrix allAfter = now.goals(GoalScope.ALL);
-        return new VariantSummary(new GoalRows(results, allBefore, allAfter).rows(), FailureRows.of(allBefore, allAfter),
+        return new VariantSummary(new GoalRows(results, allBefore, allAfter).rows(), FailureRows.of(old, now),
                 new EquipmentRows(old.facts(), now.facts()).rows(),
                 new SummaryRow("Findings", "", counted(old.ofRules()), counted(now.ofRules())));
     }

@@ -12,9 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Gap;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalFinding;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
@@ -33,13 +35,18 @@ final class FailuresSection {
     /// So many failures of a row are simulated again for their details.
     private static final int EXAMPLES = 3;
 
+    /// The reason why a goal to survive some tolerated failures would not be met.
+    private record Reservation(GoalVerdict verdict, String text) {
+    }
+
     private final Review review;
     private final FailureResults results;
     private final FailureWords words;
     /// The nodes that cannot be fenced while some parts are down.
     private final Map<List<Event>, List<String>> unfenceable = new HashMap<>();
     private final List<Outcome> examples = new ArrayList<>();
-    private final Table tolerated = new Table().column("Failure", 27).column("Worst impact on services and redundancy", 53)
+    private final List<List<FailureResult>> tolerated;
+    private final Table table = new Table().column("Failure", 27).column("Worst impact on services and redundancy", 53)
             .numbers("Downtime", 10).numbers("Timeouts", 10);
 
     FailuresSection(Review review, FailureResults results) {
@@ -48,10 +55,16 @@ final class FailuresSection {
         words = new FailureWords(review, results);
         review.failures().fencing()
                 .forEach((node, sets) -> sets.forEach(set -> unfenceable.computeIfAbsent(set, _ -> new ArrayList<>()).add(node)));
+        tolerated = review.isRefused() ? List.of() : Groups.of(results.in(FailureResults.Category.TOLERATED), this::likeness);
+        tolerated.forEach(this::addRow);
         if (!review.isRefused()) {
-            Groups.of(results.in(FailureResults.Category.TOLERATED), this::likeness).forEach(this::addRow);
             review.goals().slowest().ifPresent(trial -> examples.add(trial.outcome(review.fresh())));
         }
+    }
+
+    /// Returns the failures of each row in the table of tolerated failures.
+    List<List<FailureResult>> tolerated() {
+        return tolerated;
     }
 
     /// Returns the missing values for which the predictions use assumptions.
@@ -70,8 +83,8 @@ final class FailuresSection {
         if (!outages.isEmpty()) {
             section.addAll(List.of(Html.of("h2", "Outages that no goal covers"), outages.html("survive")));
         }
-        if (!tolerated.isEmpty()) {
-            section.addAll(List.of(Html.of("h2", "Tolerated failures"), tolerated.html("survive"),
+        if (!table.isEmpty()) {
+            section.addAll(List.of(Html.of("h2", "Tolerated failures"), table.html("survive"),
                     Html.of("p", "Timeouts: the downtime if every step takes as long as its timeout allows.").styled("small")));
         }
         Stream.concat(new FailureNotes(review, results).all(), external.spared().stream()).forEach(text -> section.add(Html.of("p", text)));
@@ -99,21 +112,22 @@ final class FailuresSection {
         if (!lost.isEmpty()) {
             details.add((group.size() > 1 ? "For example: " : "") + String.join(" ", lost));
         }
-        List<String> cautions = cautions(group, outcomes);
+        Optional<Reservation> reservation = reservation(group);
+        List<String> cautions = cautions(group, outcomes, reservation);
         details.addAll(cautions);
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
-        List<Object> failure =
-                List.of(cautions.isEmpty() ? "" : notPromised(group).map(Sign::of).orElse(Sign.WARNING).html(), words.named(group));
+        Sign sign = reservation.map(each -> Sign.of(each.verdict())).orElse(Sign.WARNING);
+        List<Object> failure = List.of(cautions.isEmpty() ? "" : sign.html(), words.named(group));
         if (time.isEmpty()) {
             Html remarks = Html.of("span", String.join(" ", details)).styled("none");
-            tolerated.row(failure, Html.of("td", words.impact(group) + ". ", remarks).with("colspan", "3"));
+            table.row(failure, Html.of("td", words.impact(group) + ". ", remarks).with("colspan", "3"));
         } else {
-            tolerated.row(failure, List.of(words.impact(group), Html.of("small", String.join(" ", details))),
+            table.row(failure, List.of(words.impact(group), Html.of("small", String.join(" ", details))),
                     Table.number(time.get().brief()), Table.number(time.get().worstSeconds() + " s"));
         }
     }
 
-    private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes) {
+    private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes, Optional<Reservation> reservation) {
         Map<Object, String> risks = new LinkedHashMap<>();
         for (Outcome outcome : outcomes) {
             for (Warning warning : outcome.warnings()) {
@@ -130,21 +144,40 @@ final class FailuresSection {
                 .limit(EXAMPLES).forEach(cautions::add);
         outcomes.stream().flatMap(each -> PredictionCaveats.ofStorage(review.facts(), each::isDown).stream()).findFirst()
                 .ifPresent(_ -> cautions.add("The impact on resources without a linked volume is unknown."));
-        notPromised(group).ifPresent(verdict -> cautions.add(verdict == GoalVerdict.ACCEPTED ? "Not promised, because a risk is accepted."
-                : "Promised only under conditions."));
+        reservation.map(Reservation::text).ifPresent(cautions::add);
         unfenced(group).ifPresent(nodes -> cautions.add("Until the repair, %s cannot be fenced.".formatted(nodes)));
         return cautions;
     }
 
-    /// The simulation tolerates these failures, but does not account for open conditions and accepted risks.
-    private Optional<GoalVerdict> notPromised(List<FailureResult> group) {
+    /// The simulation tolerates these failures, but does not account for open conditions, findings and accepted risks.
+    private Optional<Reservation> reservation(List<FailureResult> group) {
         Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
-        List<GoalCell> cells = review.goals().cells().stream()
-                .filter(cell -> cell.isConditional() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty())).toList();
         Set<FailureKind> kinds = review.goals().columns().stream().filter(column -> column.failures().stream().anyMatch(failures::contains))
                 .map(GoalColumn::kind).collect(Collectors.toSet());
-        return cells.stream().filter(cell -> kinds.contains(cell.kind())).map(cell -> cell.verdict().orElseThrow())
-                .min(Comparator.naturalOrder());
+        return review.goals().cells().stream().filter(cell -> kinds.contains(cell.kind())).flatMap(cell -> reservation(cell).stream())
+                .min(Comparator.comparing(Reservation::verdict));
+    }
+
+    /// Outages and missed goals have their own tables.
+    private Optional<Reservation> reservation(GoalCell shown) {
+        if ((shown.hasOutage() || !shown.misses().isEmpty()) && !shown.is(GoalVerdict.UNKNOWN)) {
+            return Optional.empty();
+        }
+        GoalCell cell = shown.mustSurvive() ? shown
+                : review.assessment().check().ifRequired(shown.kind()).cell(shown.service().name(), shown.kind()).orElseThrow();
+        return cell.verdict().filter(verdict -> verdict != GoalVerdict.MET).map(verdict -> new Reservation(verdict, reason(cell, shown)));
+    }
+
+    private static String reason(GoalCell asGoal, GoalCell shown) {
+        if (asGoal.is(GoalVerdict.ACCEPTED)) {
+            return "Not promised, because a risk is accepted.";
+        }
+        if (!asGoal.isConditional()) {
+            return "The result is uncertain (%s).".formatted(asGoal.finding().map(GoalFinding::label).orElseGet(asGoal::detail));
+        }
+        // Page 1 lists the conditions of the goals.
+        return shown.isConditional() ? "Promised only under conditions."
+                : "This holds %s.".formatted(Assumption.onlyIf(asGoal.conditions().stream().filter(Assumption::isOpen).toList()));
     }
 
     /// One device may be the only one for several nodes.

@@ -16,6 +16,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// Checks one design for the commands, the window, the report and the guard of changes. Rules and goals are computed on demand, each
@@ -27,6 +28,7 @@ public final class DesignCheck implements CheckedDesign {
     private final Facts facts;
     private final Lazy<CheckResult> ofRules;
     private final Map<GoalScope, Lazy<GoalMatrix>> matrices = new ConcurrentHashMap<>();
+    private final Map<FailureKind, Lazy<GoalMatrix>> survivals = new ConcurrentHashMap<>();
 
     private DesignCheck(Checker checker, Design design, Facts facts, Supplier<CheckResult> ofRules) {
         this.checker = checker;
@@ -160,6 +162,15 @@ public final class DesignCheck implements CheckedDesign {
     @Override
     public GoalMatrix misses() {
         return verdicts().misses();
+    }
+
+    /// Returns the column of a kind of failure if each service had the goal to survive it, instead of its own goals for that kind. Only
+    /// this shows that a service survives: a cell without a goal has a shorter search, and ignores findings.
+    public GoalMatrix ifRequired(FailureKind kind) {
+        return survivals.computeIfAbsent(kind, _ -> new Lazy<>(() -> {
+            Design asked = design.withGoals(new Requirements(facts, design).goalsToSurvive(kind));
+            return new GoalVerdicts(checker, asked, facts).column(kind);
+        })).get();
     }
 
     /// Returns the search for other matrices than those of a [GoalScope], and for single failures.

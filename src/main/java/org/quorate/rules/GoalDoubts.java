@@ -28,7 +28,6 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Overloads;
 import org.quorate.simulate.goal.search.StepGoals;
@@ -91,7 +90,7 @@ final class GoalDoubts {
 
     /// Whether a service must survive, and has no open counterexample that is independent of all findings.
     static boolean canChange(GoalCell cell, Facts facts) {
-        return cell.requirement().filter(Requirement::mustSurvive).isPresent() && (!cell.is(GoalVerdict.NOT_MET)
+        return cell.mustSurvive() && (!cell.is(GoalVerdict.NOT_MET)
                 || !KnownFaults.of(facts).isEmpty() || !Overloads.of(facts).misses(cell, List.of()).isEmpty());
     }
 

@@ -85,7 +85,7 @@ public final class GoalVerdicts {
         });
     }
 
-    private GoalMatrix column(FailureKind kind) {
+    GoalMatrix column(FailureKind kind) {
         return qualified(search -> search.matrix(design.withScenarios(List.of()), today, List.of(kind)));
     }
 

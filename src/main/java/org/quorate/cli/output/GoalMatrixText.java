@@ -1,5 +1,6 @@
 package org.quorate.cli.output;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,11 +14,13 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.UnansweredKinds;
 import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.FencingReason;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// Prints the verdict on the goals, the table of services and kinds of failure, and the causes of missed goals.
@@ -33,6 +36,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, Advisor advisor, TextOutpu
         new GoalMatrixTable(facts, matrix, out).print();
         out.paragraph();
         printMisses();
+        printUncertainRecoveries();
         printManualSteps();
         printFencingAfterCrash();
         printSlowest();
@@ -67,6 +71,16 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, Advisor advisor, TextOutpu
             List<String> kinds = partial.stream().map(GoalCell::kind).distinct().sorted().map(FailureKind::word).toList();
             out.field("Incomplete: ",
                     "The search for %s failures reached its limit. Use --exhaustive to finish it.".formatted(Names.listed(kinds)));
+        }
+    }
+
+    private void printUncertainRecoveries() {
+        List<GoalCell> uncertain = matrix.cells().stream().filter(GoalCell::isUncertainRecovery).sorted(Comparator.comparing(
+                GoalCell::kind))
+                .toList();
+        List<String> kinds = Groups.of(uncertain, GoalCell::kind).stream().map(List::getFirst).map(UnansweredKinds::missing).toList();
+        if (!kinds.isEmpty()) {
+            out.field("Uncertain: ", "the recovery from %s. Add a goal to see the conditions.".formatted(Names.listed(kinds)));
         }
     }
 

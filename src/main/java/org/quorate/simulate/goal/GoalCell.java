@@ -44,6 +44,16 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return verdict.filter(expected::equals).isPresent();
     }
 
+    /// Whether the verdict is about surviving. A time limit alone says nothing about that.
+    public boolean mustSurvive() {
+        return requirement.filter(Requirement::mustSurvive).isPresent();
+    }
+
+    /// Whether some failure leaves the service down.
+    public boolean hasOutage() {
+        return trials.stream().anyMatch(trial -> trial.effect().isDown());
+    }
+
     /// An open finding makes the verdict unknown, without conditions. An accepted one turns Met into Accepted.
     public GoalCell with(GoalFinding doubt) {
         if (doubt.isOpen()) {
@@ -101,6 +111,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     /// Whether missing data leaves nothing to simulate.
     public boolean isUnanswered() {
         return worst().isEmpty() && gap().isPresent() && !isCutShort() && !isConditional();
+    }
+
+    /// Whether the cell has no goal, and shows a recovery that depends on missing data or on chance.
+    public boolean isUncertainRecovery() {
+        return verdict.isEmpty() && gap.isPresent() && !isCutShort() && worst.filter(trial -> !trial.effect().isDown()).isPresent();
     }
 
     /// Whether the verdict is unknown only because of open [#conditions]. The gap then says "Met if…".
@@ -164,7 +179,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         if (service.disabled().isPresent()) {
             return service.need().orElse("");
         }
-        return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN) || isCutShort()).map(GoalGap::label)
+        return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN) || isCutShort() || isUncertainRecovery()).map(GoalGap::label)
                 .or(() -> worst.map(trial -> trial.failure().events().isEmpty() ? "without failure" : trial.failure().label())).orElse("");
     }
 }

@@ -73,6 +73,17 @@ public final class Requirements {
         return facts.resources().primitives(service).limit(1).anyMatch(DisabledResources.of(facts)::contains);
     }
 
+    /// Returns goals by which every service must survive a kind of failure, without limits. Those for other kinds stay.
+    public List<ServiceGoal> goalsToSurvive(FailureKind kind) {
+        ServiceGoal survival = new ServiceGoal(List.of(), List.of(kind), Optional.empty());
+        List<ServiceGoal> all = new ArrayList<>(List.of(survival));
+        for (ServiceGoal goal : goals) {
+            all.add(goal.withKinds(goal.survive().stream().filter(other -> other != kind).toList()));
+            all.add(survival.withServices(goal.services()));
+        }
+        return all.stream().distinct().toList();
+    }
+
     /// Returns the kinds that need a verdict.
     public List<FailureKind> kinds() {
         return Stream.of(FailureKind.values())

@@ -18,7 +18,7 @@ public final class StoppedServices {
 
     public StoppedServices(GoalMatrix matrix) {
         this.matrix = matrix;
-        withGoals = matrix.required().stream().filter(cell -> cell.requirement().filter(Requirement::mustSurvive).isPresent())
+        withGoals = matrix.required().stream().filter(GoalCell::mustSurvive)
                 .map(cell -> cell.service().name()).collect(Collectors.toSet());
     }
 

@@ -42,7 +42,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             WorstCases.Result worst = worstCases.get().of(service.name(), requirement, isAccepted, isRequired ? limits : START_STATE);
             conditions.addAll(canWait(worst) ? List.of(Assumption.unexplained(kind)) : against(worst));
             extent = isRequired ? worst.extent() : extent;
-            List<GoalTrial> binding = trials.stream().filter(trial -> isRequired && !isAccepted.test(trial.failure())).toList();
+            List<GoalTrial> binding = trials.stream().filter(trial -> !isAccepted.test(trial.failure())).toList();
             conditions.addAll(new RecoveryConditions(context, kind).of(service, binding));
             conditions.addAll(new MirrorConditions(context, kind).onReplication(service, isAccepted.negate()));
         }
