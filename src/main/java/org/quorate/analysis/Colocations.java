@@ -123,13 +123,22 @@ public final class Colocations {
         return reaches(preferred, resource, with);
     }
 
+    /// Returns the [leaders][#leader] of all that an outermost resource [follows][#follows].
+    public Set<String> followedLeaders(Resource resource) {
+        return reached(followed, resource);
+    }
+
     private boolean reaches(Map<String, List<String>> next, Resource resource, Resource with) {
+        return reached(next, resource).contains(leader(with.name()));
+    }
+
+    private Set<String> reached(Map<String, List<String>> next, Resource resource) {
         Set<String> reached = new HashSet<>(Set.of(leader(resource.name())));
         Deque<String> open = new ArrayDeque<>(reached);
         while (!open.isEmpty()) {
             next.getOrDefault(open.remove(), List.of()).stream().filter(reached::add).forEach(open::add);
         }
-        return reached.contains(leader(with.name()));
+        return reached;
     }
 
     private static boolean isCloned(Resources resources, String name) {

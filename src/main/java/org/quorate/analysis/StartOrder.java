@@ -3,6 +3,7 @@ package org.quorate.analysis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +93,13 @@ public final class StartOrder {
     /// Whether a resource starts before another one when both start: by orders of any kind and by groups, directly or in a chain.
     public boolean isBefore(Resource first, Resource then) {
         return BFSShortestPath.findPathBetween(sequence.get(), then.name(), first.name()) != null;
+    }
+
+    /// Returns the names of a resource and of all that [start before][#isBefore] it.
+    public Set<String> upTo(Resource last) {
+        Set<String> names = new HashSet<>();
+        new BreadthFirstIterator<>(sequence.get(), last.name()).forEachRemaining(names::add);
+        return names;
     }
 
     /// The primitives that cannot stop while a resource runs, the nearest first. Clones and bundles end a chain.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -82,6 +83,11 @@ public final class DataRisks {
 
     /// Whether a service, the VM of its guest node or the server of its storage contains a resource, or is ordered or colocated after it.
     public static boolean needs(Facts facts, ClusterCondition condition, Resource service, Primitive source) {
+        return neededBy(facts, condition, service).test(source);
+    }
+
+    /// The same for a caller that asks about many resources.
+    public static Predicate<Primitive> neededBy(Facts facts, ClusterCondition condition, Resource service) {
         Resources resources = facts.resources();
         SchedulingProblem problem = condition.running().problem();
         Set<String> users = new HashSet<>(Set.of(service.name()));
@@ -91,8 +97,15 @@ public final class DataRisks {
                 Optional.ofNullable(condition.placement().get(instance)).flatMap(problem::container).ifPresent(users::add);
             }
         }
-        Resource holder = resources.outermost(source);
-        return users.stream().flatMap(name -> resources.find(name).stream()).map(resources::outermost).anyMatch(
-                user -> user.equals(holder) || facts.colocations().follows(user, holder) || facts.startOrder().isBefore(holder, user));
+        Set<String> earlier = new HashSet<>();
+        Set<String> leaders = new HashSet<>();
+        users.stream().flatMap(name -> resources.find(name).stream()).map(resources::outermost).forEach(user -> {
+            earlier.addAll(facts.startOrder().upTo(user));
+            leaders.addAll(facts.colocations().followedLeaders(user));
+        });
+        return source -> {
+            String holder = resources.outermost(source).name();
+            return earlier.contains(holder) || leaders.contains(facts.colocations().leader(holder));
+        };
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
@@ -38,8 +39,8 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         if (recoveries.isEmpty()) {
             return conditions.stream().distinct().toList();
         }
-        for (Primitive resource : UnknownDisks.of(facts()).resources()) {
-            if (needs(service, resource) && mustMove(resource, recoveries)) {
+        for (Primitive resource : needed(service).withUnknownDisks()) {
+            if (mustMove(resource, recoveries)) {
                 conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the disks of %s are on shared storage"));
             }
         }
@@ -56,8 +57,8 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
 
     private List<Assumption> data(GoalService service, List<GoalTrial> recoveries) {
         List<Assumption> conditions = new ArrayList<>();
-        for (Primitive resource : UnknownData.of(facts()).resources()) {
-            if (needs(service, resource) && leavesData(resource, recoveries)) {
+        for (Primitive resource : needed(service).withUnknownData()) {
+            if (leavesData(resource, recoveries)) {
                 conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the data of %s is shared or replicated"));
             }
         }
@@ -167,7 +168,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
     /// A service whose own VM has no size is asked only for that size, so that many services do not each list all VMs.
     private List<Assumption> sizes(GoalService service) {
         MissingSizes missing = MissingSizes.of(facts());
-        List<Primitive> vms = missing.isCondition() ? missing.vms().stream().filter(vm -> needs(service, vm)).toList() : List.of();
+        List<Primitive> vms = missing.isCondition() ? missing.vms().stream().filter(needed(service).any()).toList() : List.of();
         if (vms.isEmpty()) {
             return List.of();
         }
@@ -178,7 +179,19 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
     }
 
     private boolean needs(GoalService service, Primitive resource) {
-        return DataRisks.needs(facts(), context.whatIf().running(), service.resource(), resource);
+        return needed(service).any().test(resource);
+    }
+
+    /// The resources that a service needs. They are the same for all kinds of failure.
+    private record Needed(Predicate<Primitive> any, List<Primitive> withUnknownDisks, List<Primitive> withUnknownData) {
+    }
+
+    private Needed needed(GoalService service) {
+        return facts().keep(Needed.class, service.name(), () -> {
+            Predicate<Primitive> isNeeded = DataRisks.neededBy(facts(), context.whatIf().running(), service.resource());
+            return new Needed(isNeeded, UnknownDisks.of(facts()).resources().stream().filter(isNeeded).toList(),
+                    UnknownData.of(facts()).resources().stream().filter(isNeeded).toList());
+        });
     }
 
     private Facts facts() {
