@@ -6,17 +6,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Part;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
+import org.quorate.rules.Reservation;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
+import org.quorate.simulate.whatif.event.Event;
 
 /// Compares the matrices of two designs: their verdicts, and their results with or without goals. Each search runs on demand.
 /// Their outlines decide what has changed. The conditions are identified only for a text that names them.
@@ -84,6 +88,16 @@ final class GoalComparison {
         return Stream.<Supplier<GoalMatrix>>of(this::after, earlierResults).filter(_ -> comparesResults).flatMap(matrix -> matrix.get()
                 .cells().stream())
                 .filter(GoalCell::isCutShort).map(cell -> cell.service().name()).distinct().toList();
+    }
+
+    /// Returns why the better result of a single failure would not meet a goal.
+    Optional<Reservation> reservation(Consequence consequence) {
+        if (!consequence.isGain() || !consequence.key().startsWith(Consequence.OF_SINGLE)) {
+            return Optional.empty();
+        }
+        Event event = results.after().event(consequence.key().substring(Consequence.OF_SINGLE.length()));
+        List<Part> failed = FailureList.parts(List.of(event));
+        return Reservation.of(now, after(), failure -> failure.restart().isEmpty() && failure.parts().equals(failed));
     }
 
     Optional<String> headline() {

@@ -1,7 +1,6 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,13 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Gap;
-import org.quorate.model.FailureKind;
-import org.quorate.simulate.goal.Assumption;
-import org.quorate.simulate.goal.GoalCell;
-import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.rules.Reservation;
 import org.quorate.simulate.goal.GoalFailure;
-import org.quorate.simulate.goal.GoalFinding;
-import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.event.Event;
@@ -34,10 +28,6 @@ final class FailuresSection {
 
     /// So many failures of a row are simulated again for their details.
     private static final int EXAMPLES = 3;
-
-    /// The reason why a goal to survive some tolerated failures would not be met.
-    private record Reservation(GoalVerdict verdict, String text) {
-    }
 
     private final Review review;
     private final FailureResults results;
@@ -112,7 +102,8 @@ final class FailuresSection {
         if (!lost.isEmpty()) {
             details.add((group.size() > 1 ? "For example: " : "") + String.join(" ", lost));
         }
-        Optional<Reservation> reservation = reservation(group);
+        Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
+        Optional<Reservation> reservation = Reservation.of(review.assessment().check(), review.goals(), failures::contains);
         List<String> cautions = cautions(group, outcomes, reservation);
         details.addAll(cautions);
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
@@ -147,37 +138,6 @@ final class FailuresSection {
         reservation.map(Reservation::text).ifPresent(cautions::add);
         unfenced(group).ifPresent(nodes -> cautions.add("Until the repair, %s cannot be fenced.".formatted(nodes)));
         return cautions;
-    }
-
-    /// The simulation tolerates these failures, but does not account for open conditions, findings and accepted risks.
-    private Optional<Reservation> reservation(List<FailureResult> group) {
-        Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
-        Set<FailureKind> kinds = review.goals().columns().stream().filter(column -> column.failures().stream().anyMatch(failures::contains))
-                .map(GoalColumn::kind).collect(Collectors.toSet());
-        return review.goals().cells().stream().filter(cell -> kinds.contains(cell.kind())).flatMap(cell -> reservation(cell).stream())
-                .min(Comparator.comparing(Reservation::verdict));
-    }
-
-    /// Outages and missed goals have their own tables.
-    private Optional<Reservation> reservation(GoalCell shown) {
-        if ((shown.hasOutage() || !shown.misses().isEmpty()) && !shown.is(GoalVerdict.UNKNOWN)) {
-            return Optional.empty();
-        }
-        GoalCell cell = shown.mustSurvive() ? shown
-                : review.assessment().check().ifRequired(shown.kind()).cell(shown.service().name(), shown.kind()).orElseThrow();
-        return cell.verdict().filter(verdict -> verdict != GoalVerdict.MET).map(verdict -> new Reservation(verdict, reason(cell, shown)));
-    }
-
-    private static String reason(GoalCell asGoal, GoalCell shown) {
-        if (asGoal.is(GoalVerdict.ACCEPTED)) {
-            return "Not promised, because a risk is accepted.";
-        }
-        if (!asGoal.isConditional()) {
-            return "The result is uncertain (%s).".formatted(asGoal.finding().map(GoalFinding::label).orElseGet(asGoal::detail));
-        }
-        // Page 1 lists the conditions of the goals.
-        return shown.isConditional() ? "Promised only under conditions."
-                : "This holds %s.".formatted(Assumption.onlyIf(asGoal.conditions().stream().filter(Assumption::isOpen).toList()));
     }
 
     /// One device may be the only one for several nodes.

@@ -83,7 +83,9 @@ class SignOffTest {
                 "Promised: shop recovers within 120 s from host failures.", "until repair after network and storage failures",
                 "Goal: shop is available again within 120 s.", "Accepted risks None.");
         assertThat(section(report, "Outages that no goal covers")).contains("sw-san", "shop stops");
-        assertThat(section(report, "Tolerated failures")).doesNotContain("sw-san");
+        String tolerated = section(report, "Tolerated failures");
+        assertThat(tolerated).contains("This holds only if sw-san keeps its power");
+        assertThat(tolerated.replaceAll("This holds only if [^.]*\\.", "")).doesNotContain("sw-san");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.quorate.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,19 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.diff.Comparison;
+import org.quorate.diff.Consequence;
 import org.quorate.diff.SummaryRow;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
@@ -29,7 +36,9 @@ import org.quorate.rules.RandomMachineRoom;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 
 /// Compare and the report say without a condition that services survive only if that would be met as a goal.
@@ -71,10 +80,21 @@ class SurvivalLawTest {
         assertThat(Answer.to("sweep", GUEST_RACK.toString()).out()).contains("Uncertain: the recovery from host failures (no volume)");
     }
 
+    @Test
+    void anImprovementNamesItsCondition(@TempDir Path folder) throws Exception {
+        String pinned = Files.readString(GUEST_RACK) + "    - {location: pin, resource: vm-play1, node: ctl2, score: -INFINITY}\n"
+                + "    - {location: pin2, resource: vm-play1, node: ctl3, score: -INFINITY}\n";
+        Path earlier = Files.writeString(folder.resolve("pinned.yaml"), pinned);
+
+        assertThat(Answer.to("diff", "--verbose", earlier.toString(), GUEST_RACK.toString()).out().replaceAll("\\s+", " "))
+                .contains("After: no service stays stopped. This holds only if the disks of vm-play1 are on shared storage.");
+    }
+
     private static void checkSeeds(int from, int to) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         int inCompare = 0;
         int inReport = 0;
+        int inDiff = 0;
         for (int seed = from; seed < to; seed++) {
             List<Design> designs = new ArrayList<>(List.of(DesignText.parse("studio", studio(seed)).design()));
             if (seed % 4 == 0) {
@@ -84,10 +104,11 @@ class SurvivalLawTest {
                 Claims claims = new Claims(design, "seed %d, design %d".formatted(seed, designs.indexOf(design)), softly);
                 inCompare += claims.checkCompare();
                 inReport += claims.checkReport();
+                inDiff += claims.checkImprovements();
             }
         }
         softly.assertAll();
-        assertThat(List.of(inCompare, inReport)).as("unconditional claims").allMatch(count -> count > 0);
+        assertThat(List.of(inCompare, inReport, inDiff)).as("unconditional claims").allMatch(count -> count > 0);
     }
 
     private static List<SummaryRow> summary(Design design) {
@@ -119,6 +140,16 @@ class SurvivalLawTest {
             return green.size();
         }
 
+        /// The earlier design has only two cluster nodes, so that some failures end better now.
+        int checkImprovements() {
+            List<ElementId> nodes = design.topology().all(ClusterNode.class).skip(2).map(ClusterNode::id).toList();
+            Comparison comparison = Comparison.of(Edit.remove("Remove", nodes).apply(design), design, Optional.empty(), CHECKER);
+            GoalMatrix shown = DesignCheck.of(CHECKER, design).goals(GoalScope.ALL);
+            List<String> certain = comparison.consequences().stream()
+                    .filter(each -> each.isGain() && comparison.reservation(each).isEmpty()).map(Consequence::key).toList();
+            return checkKinds(shown, failure -> certain.contains("failure " + failure.name()), "diff");
+        }
+
         int checkReport() {
             Review review = Review.of(design, "", Optional.empty(), CHECKER);
             FailuresSection section = new FailuresSection(review, new FailureResults(review));
@@ -128,26 +159,24 @@ class SurvivalLawTest {
             int claims = 0;
             for (int row = 0; row < rows.size(); row++) {
                 if (!text(rows.get(row)).contains("<svg")) {
-                    section.tolerated().get(row).forEach(result -> checkTolerated(review, result));
-                    claims++;
+                    List<GoalFailure> failures = section.tolerated().get(row).stream().map(FailureResult::failure).toList();
+                    claims += checkKinds(review.goals(), failures::contains, "report");
                 }
             }
             return claims;
         }
 
         /// A service that another failure of the kind stops is listed among the outages.
-        private void checkTolerated(Review review, FailureResult result) {
-            for (GoalColumn column : review.goals().columns()) {
-                if (FailureKind.SINGLE.contains(column.kind()) && column.failures().contains(result.failure())) {
-                    asGoal(column.kind()).stream().filter(cell -> !isListedAsOutage(review, cell))
-                            .forEach(cell -> requireMet(cell, "report"));
+        private int checkKinds(GoalMatrix shown, Predicate<GoalFailure> isClaimed, String place) {
+            int claims = 0;
+            for (GoalColumn column : shown.columns()) {
+                if (FailureKind.SINGLE.contains(column.kind()) && column.failures().stream().anyMatch(isClaimed)) {
+                    asGoal(column.kind()).stream().filter(cell -> !shown.cell(cell.service().name(), cell.kind()).orElseThrow().hasOutage())
+                            .forEach(cell -> requireMet(cell, place));
+                    claims++;
                 }
             }
-        }
-
-        private static boolean isListedAsOutage(Review review, GoalCell asGoal) {
-            GoalCell shown = review.goals().cell(asGoal.service().name(), asGoal.kind()).orElseThrow();
-            return shown.hasOutage();
+            return claims;
         }
 
         private void requireMet(GoalCell cell, String place) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
+import org.quorate.rules.Reservation;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
@@ -145,11 +147,13 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private void consequence(Consequence consequence) {
         boolean hasBoth = !consequence.before().isEmpty() && !consequence.now().isEmpty();
         String label = consequence.severity().map(Severity::word).orElse(hasBoth ? "improved" : "resolved");
-        out.hanging("  " + out.styled(consequence.severity().map(Style::of).orElse(Style.GOOD), label) + " ", label.length() + 3,
+        Optional<Reservation> reservation = comparison.reservation(consequence);
+        Style style = consequence.severity().map(Style::of).orElse(reservation.isEmpty() ? Style.GOOD : Style.PLAIN);
+        out.hanging("  " + out.styled(style, label) + " ", label.length() + 3,
                 consequence.topic() + (hasBoth ? "" : ": " + consequence.before() + consequence.now()), Style.PLAIN);
         if (hasBoth) {
             out.field("    Before: ", consequence.before());
-            out.field("    After:  ", consequence.now());
+            out.field("    After:  ", consequence.now() + reservation.map(each -> ". " + each.text()).orElse(""));
         }
         List<String> titles = causes.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList();
         if (!titles.isEmpty()) {

@@ -1,21 +1,28 @@
 package org.quorate.app.mode.compare;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.Survival;
+import org.quorate.rules.Reservation;
 
 /// The results of a [Comparison] that need checks and simulations. Immutable, made in the background.
 ///
 /// @param interrupted the number of resources that the moves interrupt
 /// @param isCutShort  whether a limit has ended the search, so that a regression can be missing
 record Impact(List<Consequence> consequences, List<Survival> survival, List<ResourceMove> moves, long interrupted, List<Hazard> hazards,
-        boolean isCutShort) {
+        boolean isCutShort, Map<Consequence, Reservation> reservations) {
 
     static Impact of(Comparison comparison) {
+        Map<Consequence, Reservation> reservations = new HashMap<>();
+        for (Consequence consequence : comparison.consequences()) {
+            comparison.reservation(consequence).ifPresent(found -> reservations.put(consequence, found));
+        }
         return new Impact(comparison.consequences(), comparison.survival(), comparison.moves(), comparison.interrupted(),
-                comparison.hazards(), !comparison.cutShort().isEmpty());
+                comparison.hazards(), !comparison.cutShort().isEmpty(), reservations);
     }
 }

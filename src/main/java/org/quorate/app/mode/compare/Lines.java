@@ -22,6 +22,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Reservation;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -154,10 +155,13 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         for (Consequence consequence : impact.consequences()) {
             if (wanted.test(consequence.severity())) {
                 List<Line> inside = new ArrayList<>();
+                Optional<Reservation> reservation = Optional.ofNullable(impact.reservations().get(consequence));
+                boolean isCertain = reservation.isEmpty();
                 if (!consequence.before().isEmpty() && !consequence.now().isEmpty()) {
-                    String style = consequence.severity().map(severity -> "said-" + severity.word()).orElse("said-gain");
+                    String style = consequence.severity().map(severity -> "said-" + severity.word()).orElse(isCertain ? "said-gain" : "");
                     inside.add(new Line.Said("", "before", consequence.before(), ""));
                     inside.add(new Line.Said("", "now", consequence.now(), style));
+                    reservation.ifPresent(each -> inside.add(new Line.Said("", "", each.text(), "muted")));
                 }
                 List<ObjectChange> own =
                         reasons.firstUnder(consequence).stream().filter(compared.comparison().changes()::contains).toList();
@@ -168,8 +172,8 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
                 }
                 inside.addAll(changed(own));
                 group(lines, consequence.key(), consequence.headline(),
-                        consequence.severity().map(Severities::code).orElse("mdi2c-check-circle"),
-                        consequence.severity().map(Severities::style).orElse("ok-icon"), false, inside);
+                        consequence.severity().map(Severities::code).orElse(isCertain ? "mdi2c-check-circle" : "mdi2h-help-circle-outline"),
+                        consequence.severity().map(Severities::style).orElse(isCertain ? "ok-icon" : "unknown-icon"), false, inside);
             }
         }
     }
