@@ -30,7 +30,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.comparison.FailureHarms;
@@ -277,8 +277,8 @@ public final class Comparison {
     }
 
     /// Returns why an improvement is no promise. It may need a search, so a window asks in the background.
-    public Optional<Reservation> reservation(Consequence consequence) {
-        return examined().flatMap(both -> both.goals().reservation(consequence));
+    public Optional<SurvivalCaveat> caveat(Consequence consequence) {
+        return examined().flatMap(both -> both.goals().caveat(consequence));
     }
 
     /// Returns the services that were not simulated at every place, because the search was cut short.

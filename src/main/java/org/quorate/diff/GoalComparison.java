@@ -13,7 +13,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -91,13 +91,13 @@ final class GoalComparison {
     }
 
     /// Returns why the better result of a single failure would not meet a goal.
-    Optional<Reservation> reservation(Consequence consequence) {
+    Optional<SurvivalCaveat> caveat(Consequence consequence) {
         if (!consequence.isGain() || !consequence.key().startsWith(Consequence.OF_SINGLE)) {
             return Optional.empty();
         }
         Event event = results.after().event(consequence.key().substring(Consequence.OF_SINGLE.length()));
         List<Part> failed = FailureList.parts(List.of(event));
-        return Reservation.of(now, after(), failure -> failure.restart().isEmpty() && failure.parts().equals(failed));
+        return SurvivalCaveat.of(now, after(), failure -> failure.restart().isEmpty() && failure.parts().equals(failed));
     }
 
     Optional<String> headline() {

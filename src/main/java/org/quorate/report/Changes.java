@@ -21,8 +21,8 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Reservation;
 import org.quorate.rules.Rules;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.text.Count;
@@ -105,13 +105,13 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         Table table = new Table().column("Subject", 22).column(then(), 46).column(now(), 32);
         for (SimilarConsequences similar : groups.subList(0, Math.min(most, groups.size()))) {
             Consequence consequence = similar.first();
-            Optional<Reservation> reservation = comparison.reservation(consequence);
-            Sign sign = reservation.isPresent() ? Sign.UNKNOWN : sign(consequence);
+            Optional<SurvivalCaveat> caveat = comparison.caveat(consequence);
+            Sign sign = caveat.isPresent() ? Sign.UNKNOWN : sign(consequence);
             table.row(List.of(sign.html(), Html.of("span", topic(consequence, rules)), Wording.others(similar.others())),
                     List.of(said(consequence.before()),
                             error(consequence).map(each -> Html.of("small", Wording.harm(each, rules))).stream().toList()),
                     List.of(consequence.isGain() && consequence.now().isEmpty() ? "resolved" : said(consequence.now()),
-                            reservation.map(each -> Html.of("small", each.text())).stream().toList(), because(consequence)));
+                            caveat.map(each -> Html.of("small", each.text())).stream().toList(), because(consequence)));
         }
         section.add(table.html("changes"));
         if (isOfCluster() && comparison.guessesWhatIsBlocked()) {

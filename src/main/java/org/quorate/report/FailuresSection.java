@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Gap;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
@@ -103,11 +103,11 @@ final class FailuresSection {
             details.add((group.size() > 1 ? "For example: " : "") + String.join(" ", lost));
         }
         Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
-        Optional<Reservation> reservation = Reservation.of(review.assessment().check(), review.goals(), failures::contains);
-        List<String> cautions = cautions(group, outcomes, reservation);
+        Optional<SurvivalCaveat> caveat = SurvivalCaveat.of(review.assessment().check(), review.goals(), failures::contains);
+        List<String> cautions = cautions(group, outcomes, caveat);
         details.addAll(cautions);
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
-        Sign sign = reservation.map(each -> Sign.of(each.verdict())).orElse(Sign.WARNING);
+        Sign sign = caveat.map(each -> Sign.of(each.verdict())).orElse(Sign.WARNING);
         List<Object> failure = List.of(cautions.isEmpty() ? "" : sign.html(), words.named(group));
         if (time.isEmpty()) {
             Html remarks = Html.of("span", String.join(" ", details)).styled("none");
@@ -118,7 +118,7 @@ final class FailuresSection {
         }
     }
 
-    private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes, Optional<Reservation> reservation) {
+    private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes, Optional<SurvivalCaveat> caveat) {
         Map<Object, String> risks = new LinkedHashMap<>();
         for (Outcome outcome : outcomes) {
             for (Warning warning : outcome.warnings()) {
@@ -135,7 +135,7 @@ final class FailuresSection {
                 .limit(EXAMPLES).forEach(cautions::add);
         outcomes.stream().flatMap(each -> PredictionCaveats.ofStorage(review.facts(), each::isDown).stream()).findFirst()
                 .ifPresent(_ -> cautions.add("The impact on resources without a linked volume is unknown."));
-        reservation.map(Reservation::text).ifPresent(cautions::add);
+        caveat.map(SurvivalCaveat::text).ifPresent(cautions::add);
         unfenced(group).ifPresent(nodes -> cautions.add("Until the repair, %s cannot be fenced.".formatted(nodes)));
         return cautions;
     }

@@ -146,7 +146,7 @@ class SurvivalLawTest {
             Comparison comparison = Comparison.of(Edit.remove("Remove", nodes).apply(design), design, Optional.empty(), CHECKER);
             GoalMatrix shown = DesignCheck.of(CHECKER, design).goals(GoalScope.ALL);
             List<String> certain = comparison.consequences().stream()
-                    .filter(each -> each.isGain() && comparison.reservation(each).isEmpty()).map(Consequence::key).toList();
+                    .filter(each -> each.isGain() && comparison.caveat(each).isEmpty()).map(Consequence::key).toList();
             return checkKinds(shown, failure -> certain.contains("failure " + failure.name()), "diff");
         }
 

@@ -20,7 +20,7 @@ import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
@@ -147,13 +147,13 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private void consequence(Consequence consequence) {
         boolean hasBoth = !consequence.before().isEmpty() && !consequence.now().isEmpty();
         String label = consequence.severity().map(Severity::word).orElse(hasBoth ? "improved" : "resolved");
-        Optional<Reservation> reservation = comparison.reservation(consequence);
-        Style style = consequence.severity().map(Style::of).orElse(reservation.isEmpty() ? Style.GOOD : Style.PLAIN);
+        Optional<SurvivalCaveat> caveat = comparison.caveat(consequence);
+        Style style = consequence.severity().map(Style::of).orElse(caveat.isEmpty() ? Style.GOOD : Style.PLAIN);
         out.hanging("  " + out.styled(style, label) + " ", label.length() + 3,
                 consequence.topic() + (hasBoth ? "" : ": " + consequence.before() + consequence.now()), Style.PLAIN);
         if (hasBoth) {
             out.field("    Before: ", consequence.before());
-            out.field("    After:  ", consequence.now() + reservation.map(each -> ". " + each.text()).orElse(""));
+            out.field("    After:  ", consequence.now() + caveat.map(each -> ". " + each.text()).orElse(""));
         }
         List<String> titles = causes.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList();
         if (!titles.isEmpty()) {

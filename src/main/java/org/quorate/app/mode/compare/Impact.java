@@ -8,21 +8,21 @@ import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.Survival;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 
 /// The results of a [Comparison] that need checks and simulations. Immutable, made in the background.
 ///
 /// @param interrupted the number of resources that the moves interrupt
 /// @param isCutShort  whether a limit has ended the search, so that a regression can be missing
 record Impact(List<Consequence> consequences, List<Survival> survival, List<ResourceMove> moves, long interrupted, List<Hazard> hazards,
-        boolean isCutShort, Map<Consequence, Reservation> reservations) {
+        boolean isCutShort, Map<Consequence, SurvivalCaveat> caveats) {
 
     static Impact of(Comparison comparison) {
-        Map<Consequence, Reservation> reservations = new HashMap<>();
+        Map<Consequence, SurvivalCaveat> caveats = new HashMap<>();
         for (Consequence consequence : comparison.consequences()) {
-            comparison.reservation(consequence).ifPresent(found -> reservations.put(consequence, found));
+            comparison.caveat(consequence).ifPresent(found -> caveats.put(consequence, found));
         }
         return new Impact(comparison.consequences(), comparison.survival(), comparison.moves(), comparison.interrupted(),
-                comparison.hazards(), !comparison.cutShort().isEmpty(), reservations);
+                comparison.hazards(), !comparison.cutShort().isEmpty(), caveats);
     }
 }

@@ -22,7 +22,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
-import org.quorate.rules.Reservation;
+import org.quorate.rules.SurvivalCaveat;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -155,13 +155,13 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         for (Consequence consequence : impact.consequences()) {
             if (wanted.test(consequence.severity())) {
                 List<Line> inside = new ArrayList<>();
-                Optional<Reservation> reservation = Optional.ofNullable(impact.reservations().get(consequence));
-                boolean isCertain = reservation.isEmpty();
+                Optional<SurvivalCaveat> caveat = Optional.ofNullable(impact.caveats().get(consequence));
+                boolean isCertain = caveat.isEmpty();
                 if (!consequence.before().isEmpty() && !consequence.now().isEmpty()) {
                     String style = consequence.severity().map(severity -> "said-" + severity.word()).orElse(isCertain ? "said-gain" : "");
                     inside.add(new Line.Said("", "before", consequence.before(), ""));
                     inside.add(new Line.Said("", "now", consequence.now(), style));
-                    reservation.ifPresent(each -> inside.add(new Line.Said("", "", each.text(), "muted")));
+                    caveat.ifPresent(each -> inside.add(new Line.Said("", "", each.text(), "muted")));
                 }
                 List<ObjectChange> own =
                         reasons.firstUnder(consequence).stream().filter(compared.comparison().changes()::contains).toList();

@@ -17,26 +17,27 @@ import org.quorate.simulate.goal.GoalVerdict;
 /// The reason why a goal would not be met, although services recover in the simulation: a condition, a finding or an accepted risk.
 ///
 /// @param text one sentence
-public record Reservation(GoalVerdict verdict, String text) {
+public record SurvivalCaveat(GoalVerdict verdict, String text) {
 
     /// Returns the gravest one for the kinds of some failures.
     ///
     /// @param shown a matrix of the check
-    public static Optional<Reservation> of(DesignCheck check, GoalMatrix shown, Predicate<GoalFailure> failures) {
+    public static Optional<SurvivalCaveat> of(DesignCheck check, GoalMatrix shown, Predicate<GoalFailure> failures) {
         Set<FailureKind> kinds = shown.columns().stream().filter(column -> column.failures().stream().anyMatch(failures))
                 .map(GoalColumn::kind).collect(Collectors.toSet());
         return shown.cells().stream().filter(cell -> kinds.contains(cell.kind())).flatMap(cell -> of(check, cell).stream())
-                .min(Comparator.comparing(Reservation::verdict));
+                .min(Comparator.comparing(SurvivalCaveat::verdict));
     }
 
     /// Outages and missed goals are reported as such.
-    private static Optional<Reservation> of(DesignCheck check, GoalCell shown) {
+    private static Optional<SurvivalCaveat> of(DesignCheck check, GoalCell shown) {
         if ((shown.hasOutage() || !shown.misses().isEmpty()) && !shown.is(GoalVerdict.UNKNOWN)) {
             return Optional.empty();
         }
         GoalCell asGoal =
                 shown.mustSurvive() ? shown : check.ifRequired(shown.kind()).cell(shown.service().name(), shown.kind()).orElseThrow();
-        return asGoal.verdict().filter(verdict -> verdict != GoalVerdict.MET).map(verdict -> new Reservation(verdict, text(asGoal, shown)));
+        return asGoal.verdict().filter(verdict -> verdict != GoalVerdict.MET).map(verdict -> new SurvivalCaveat(verdict, text(asGoal,
+                shown)));
     }
 
     private static String text(GoalCell asGoal, GoalCell shown) {
