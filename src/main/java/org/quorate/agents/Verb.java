@@ -74,6 +74,8 @@ public enum Verb {
     CONNECTS(2, words(Traffic.Kind.values())),
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),
+    /// the file share that it writes to; only in the built-in catalogue
+    WRITES_SHARE(1),
     /// the systemd units that would start its program outside the cluster, where `$1` is a group of the last condition's pattern;
     /// only in the built-in catalogue
     REPLACES(1),
@@ -128,7 +130,8 @@ public enum Verb {
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
-                EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
+                EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, WRITES_SHARE, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES,
+                        LOOKS_UP,
                         PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED, LEASE, AWAITS_LEASE, READS_ON);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }

@@ -327,15 +327,26 @@ public final class FenceAvailability {
     private List<Try> read(Node node) {
         return node.kind() == Node.Kind.GUEST ? List.of() : paths.row(node).ways().stream()
                 .map(way -> new Try(new Fencing.Step(way.level(), way.cells().stream().map(FencingMatrix.Cell::device).toList()),
-                        never(way), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
+                        never(node, way), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
                         way.cells().stream().map(cell -> use(cell.device(), node)).toList())).toList();
     }
 
+    /// Whether a level or device of a node reports success while nothing has failed. It can still miss the node.
+    public boolean reportsSuccess(Node node, FencingMatrix.Way way) {
+        return never(node, way).isEmpty();
+    }
+
     /// The watchdog's timeout is left to the outlook, because it depends on the attempts before it.
-    private static Optional<FenceFailure> never(FencingMatrix.Way way) {
-        return FenceFailure.of(way.verdict().without(Verdict.Cause.WATCHDOG_TIMES_OUT).without(Verdict.Cause.NO_ADDRESS))
+    private Optional<FenceFailure> never(Node node, FencingMatrix.Way way) {
+        Verdict failures = Verdict.all(way.cells().stream().map(cell -> withoutWrongTarget(cell, node)));
+        return FenceFailure.of(failures.without(Verdict.Cause.WATCHDOG_TIMES_OUT).without(Verdict.Cause.NO_ADDRESS))
                 .or(() -> way.cells().stream().filter(cell -> cell.verdict().has(Verdict.Cause.NO_ADDRESS)).findFirst()
                         .map(cell -> FenceFailure.of(Kind.NO_ADDRESS, cell.device())));
+    }
+
+    private Verdict withoutWrongTarget(FencingMatrix.Cell cell, Node node) {
+        return cell.verdict().isPossible() ? cell.verdict() : fencing.device(cell.device()).flatMap(device -> paths.wrongTarget(device, node))
+                .map(reason -> cell.verdict().without(reason.cause())).orElse(cell.verdict());
     }
 
     private Use use(String name, Node target) {
@@ -365,8 +376,8 @@ public final class FenceAvailability {
 
     private Optional<Need> unit(FenceDevice device, Node target) {
         return switch (device.agent()) {
-            case CONTROLLER -> topology.find(target.machine(), Host.class).map(host -> new Need(outage -> outage.isControllerUp(host),
-                    FenceFailure.of(Kind.CONTROLLER_DEAD, host.name())));
+            case CONTROLLER -> paths.wiring().controlledHost(device, target)
+                    .map(host -> new Need(outage -> outage.isControllerUp(host), FenceFailure.of(Kind.CONTROLLER_DEAD, host.name())));
             case OUTLET -> paths.wiring().pdu(device).map(Pdu::id).map(pdu -> works(pdu, Kind.PDU_DEAD, name(pdu)));
             case HYPERVISOR -> paths.neededHost(device, target).map(host -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR)
                     ? works(host, Kind.HYPERVISOR_DEAD, name(host)) : works(host, Kind.HOST_OF_VM_DEAD, device.name(), name(host)))

@@ -15,6 +15,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
@@ -189,11 +190,32 @@ public final class FencePaths {
         return switch (device.reach(node.name())) {
             case YES -> Verdict.WORKS;
             case NO -> Verdict.of(Cause.NOT_A_TARGET, device.name() + " does not target " + node.name());
-            case TAKEN_FOR -> isBehind(device, node) ? Verdict.WORKS
-                    : Verdict.of(Cause.OTHER_MACHINE, device.name() + " always powers off the same host, whichever node must be fenced");
+            case TAKEN_FOR -> takenFor(device, node);
             case UNKNOWN ->
                     device.isUnknownFor(node) ? Verdict.of(Cause.TARGETS_UNKNOWN, "the targets of " + device.name()) : Verdict.WORKS;
         };
+    }
+
+    private Verdict takenFor(FenceDevice device, Node node) {
+        return isBehind(device, node) ? Verdict.WORKS
+                : Verdict.of(Cause.OTHER_MACHINE, device.name() + " always powers off the same host, whichever node must be fenced");
+    }
+
+    /// Returns why a BMC or PDU switches something else than the host of a node, and reports success. A BMC address that no host has
+    /// is taken to fail, and so is a PDU that receives no outlet.
+    public Optional<Verdict.Reason> wrongTarget(FenceDevice device, Node node) {
+        Verdict verdict = switch (device.agent()) {
+            case CONTROLLER -> {
+                Verdict byAddress = target(device, node);
+                if (byAddress.isPossible()) {
+                    yield device.reach(node.name()) == FenceDevice.Reach.TAKEN_FOR ? takenFor(device, node) : Verdict.WORKS;
+                }
+                yield wiring.behind(device, node.name()).isPresent() ? byAddress : Verdict.WORKS;
+            }
+            case OUTLET -> wiring.outlets(device, node.name()).isEmpty() ? Verdict.WORKS : target(device, node);
+            case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> Verdict.WORKS;
+        };
+        return verdict.reasons().stream().filter(reason -> reason.cause().kind() == Verdict.Kind.IMPOSSIBLE).findFirst();
     }
 
     /// Whether a device is the management controller of a node's host.
@@ -287,11 +309,12 @@ public final class FencePaths {
                         .orElse(Verdict.WORKS);
     }
 
-    private static String wrongOutlet(FenceDevice device, Node node, Host host, Pdu pdu) {
+    private String wrongOutlet(FenceDevice device, Node node, Host host, Pdu pdu) {
         List<String> outlets = host.supplies().stream().filter(supply -> supply.source().equals(Optional.of(pdu.id())))
                 .flatMap(supply -> supply.outlet().stream()).toList();
         return outlets.isEmpty() ? pdu.name() + " feeds no power supply of " + host.name()
-                : device.name() + " switches outlet " + String.join(", ", device.ports(node.name())) + " for " + node.name() + ", but "
+                : device.name() + " switches outlet " + String.join(", ", wiring.outlets(device, node.name())) + " for "
+                        + node.name() + ", but "
                         + host.name() + " is connected to outlet " + String.join(", ", outlets) + " of " + pdu.name();
     }
 
@@ -321,7 +344,8 @@ public final class FencePaths {
     ///
     /// Source: vSphere API, `VirtualMachineConnectionState`; fence-agents agents/vmware_rest, rhevm, pve and openstack (`get_power_status`)
     Optional<ElementId> neededHost(FenceDevice device, Node node) {
-        return topology.find(node.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).filter(_ -> needsHost(device));
+        Optional<ElementId> vm = wiring.stoppedMachine(device, node).map(Machine::id).or(node::machine);
+        return topology.find(vm, VirtualMachine.class).flatMap(VirtualMachine::host).filter(_ -> needsHost(device));
     }
 
     static boolean needsHost(FenceDevice device) {
@@ -375,9 +399,7 @@ public final class FencePaths {
         }
         List<FenceDevice> devices = names.stream().flatMap(name -> fencing.device(name).stream()).toList();
         boolean outletsOnly = !devices.isEmpty() && devices.stream().allMatch(device -> device.agent() == FenceAgent.OUTLET);
-        return topology.find(node.machine(), Host.class).filter(_ -> outletsOnly).filter(Power::isKnown)
-                .filter(_ -> devices.stream().allMatch(device -> wiring.pdu(device).isPresent())).stream()
-                .flatMap(host -> leftPowered(devices, node, host));
+        return leftPowered(devices, node).filter(_ -> outletsOnly).map(reason -> new Verdict(List.of(reason))).stream();
     }
 
     /// Whether devices that switch outlets, used together, take every power supply of a node's host. False when not known.
@@ -393,14 +415,20 @@ public final class FencePaths {
         return left;
     }
 
-    private Stream<Verdict> leftPowered(List<FenceDevice> devices, Node node, Host host) {
+    /// Returns why the host of a node keeps running, if devices that switch outlets are known to cut only some of its power supplies.
+    public Optional<Verdict.Reason> leftPowered(List<FenceDevice> devices, Node node) {
+        return physical(node).filter(host -> Power.isKnown(host) && devices.stream().allMatch(device -> wiring.pdu(device).isPresent()))
+                .flatMap(host -> leftPowered(devices, node, host));
+    }
+
+    private Optional<Verdict.Reason> leftPowered(List<FenceDevice> devices, Node node, Host host) {
         List<PowerSupply> left = leftOn(devices, node, host);
         if (left.isEmpty() || left.size() == host.supplies().size()) {
-            return Stream.empty();
+            return Optional.empty();
         }
         String sources = left.stream().flatMap(supply -> supply.source().stream()).map(this::nameOf).distinct()
                 .collect(Collectors.joining(" and "));
-        return Stream.of(Verdict.of(Cause.PART_OF_POWER, host.name() + " keeps running on " + sources
+        return Optional.of(new Verdict.Reason(Cause.PART_OF_POWER, host.name() + " keeps running on " + sources
                 + " after " + devices.stream().map(FenceDevice::name).collect(Collectors.joining(" and ")) + " reported success"));
     }
 

@@ -21,7 +21,7 @@ public record FencePlug(String words) {
     }
 
     /// Empty: not known.
-    private static List<String> handed(FenceDevice device, String node) {
+    static List<String> handed(FenceDevice device, String node) {
         Primitive primitive = device.primitive();
         // whether the map replaces `port` depends on the releases
         if (primitive.parameter("pcmk_host_argument").isPresent()

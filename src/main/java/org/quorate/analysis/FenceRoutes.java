@@ -3,6 +3,7 @@ package org.quorate.analysis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,10 +66,22 @@ final class FenceRoutes {
     FenceRoutes(Facts facts) {
         this.facts = facts;
         disks = facts.sbd().disks().value().orElse(List.of());
-        // sbd(8): a message must be written to more than half of the disks
-        toDisks = new Lazy<>(() -> new Group(disks.stream().map(disk -> facts.flows().sbd(facts.nodes().all().getFirst(), disk)).toList(),
-                (disks.size() - 1) / 2));
+        toDisks = new Lazy<>(() -> toDisks(disks));
         healthy = new Lazy<>(() -> facts.faultTree().outage(List.of()));
+    }
+
+    /// A message must be written to more than half of the disks; see sbd(8).
+    private Group toDisks(List<String> paths) {
+        return new Group(paths.stream().map(disk -> facts.flows().sbd(facts.nodes().all().getFirst(), disk)).toList(), (paths.size() - 1)
+                / 2);
+    }
+
+    /// A path that is no volume of the design is taken for another name of a disk that sbd reads.
+    private Group toDisksOf(FenceDevice device) {
+        List<String> own = SbdFacts.disks(device.primitive()).distinct().toList();
+        List<SharedVolume> volumes = SharedVolume.in(facts.topology());
+        boolean areListed = !own.isEmpty() && own.stream().allMatch(disk -> volumes.stream().anyMatch(volume -> volume.holds(disk)));
+        return areListed && !Set.copyOf(own).equals(Set.copyOf(disks)) ? toDisks(own) : toDisks.get();
     }
 
     Outage healthy() {
@@ -83,7 +96,7 @@ final class FenceRoutes {
             if (device.behaviour().value(Verb.PINGS).isPresent()) {
                 return List.of(hardware, new Group(facts.flows().pings(target, device), device.toleratedPingFailures()));
             }
-            return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisks.get()) : List.of(hardware);
+            return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisksOf(device)) : List.of(hardware);
         });
     }
 

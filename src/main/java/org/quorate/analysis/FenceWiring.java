@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,11 +23,15 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 
 /// The units behind fence devices: which PDU it is, what it cuts, over which network it is reached.
 public final class FenceWiring {
 
     private final Topology topology;
+    private final Nodes nodes;
+    /// By their names in lower case.
+    private final Lazy<Map<String, List<Machine>>> machinesByName;
     private final Power power;
     private final Lazy<Map<Optional<String>, List<Host>>> hostsByBmc;
     private final Map<String, Pdu> pdusByAddress = new HashMap<>();
@@ -42,6 +47,9 @@ public final class FenceWiring {
         this.routes = routes;
         shared = new SharedFencePath(facts, routes);
         topology = facts.topology();
+        nodes = facts.nodes();
+        machinesByName = new Lazy<>(
+                () -> topology.all(Machine.class).collect(Collectors.groupingBy(machine -> machine.name().toLowerCase(Locale.ROOT))));
         power = new Power(topology);
         hostsByBmc = new Lazy<>(() -> topology.all(Host.class)
                 .collect(Collectors.groupingBy(host -> host.controller().flatMap(ManagementController::address))));
@@ -81,10 +89,12 @@ public final class FenceWiring {
         return topology.find(node.machine(), Host.class).flatMap(Host::controller).flatMap(ManagementController::address);
     }
 
-    /// The PDU that a device switches: the one it is wired to, or else the one with its address.
+    /// The PDU that a device switches: the one with its address, or else the one it is wired to. Wiring decides between PDUs that share
+    /// an address.
     public Optional<Pdu> pdu(FenceDevice device) {
-        return topology.find(of(device).flatMap(Primitive.Wiring::unit), Pdu.class)
-                .or(() -> identifyingAddress(device).map(pdusByAddress::get));
+        Optional<Pdu> wired = topology.find(of(device).flatMap(Primitive.Wiring::unit), Pdu.class);
+        return wired.filter(pdu -> pdu.address().isEmpty() || pdu.address().equals(device.address()))
+                .or(() -> identifyingAddress(device).map(pdusByAddress::get)).or(() -> wired);
     }
 
     /// The power supplies of a node's host that a device cuts: those on its PDU, and on the mapped outlets where both are known.
@@ -94,7 +104,13 @@ public final class FenceWiring {
 
     /// @param name what the device is asked for
     private List<PowerSupply> cut(FenceDevice device, String name, Host host) {
-        return cut(pdu(device).map(Pdu::id), device.ports(name), host);
+        return cut(pdu(device).map(Pdu::id), outlets(device, name), host);
+    }
+
+    /// Returns the outlets of the host map, or else those of a fixed plug.
+    List<String> outlets(FenceDevice device, String name) {
+        return device.agent() != FenceAgent.OUTLET || !device.ports(name).isEmpty() || device.receivesNameOf(name) ? device.ports(name)
+                : FencePlug.handed(device, name).stream().map(String::strip).filter(plug -> plug.matches("\\d+")).toList();
     }
 
     private static List<PowerSupply> cut(Optional<ElementId> pdu, List<String> ports, Host host) {
@@ -107,7 +123,7 @@ public final class FenceWiring {
     public Optional<Host> behind(FenceDevice device, String name) {
         Optional<String> address = identifyingAddress(device);
         Optional<ElementId> pdu = pdu(device).map(Pdu::id);
-        List<String> ports = device.ports(name);
+        List<String> ports = outlets(device, name);
         Stream<Host> candidates = device.agent() == FenceAgent.CONTROLLER ? hostsByBmc.get().getOrDefault(address, List.of()).stream()
                 : pdu.map(id -> hostsBySource.get().get(id)).orElse(List.of()).stream();
         List<Host> hosts = candidates.filter(host -> switch (device.agent()) {
@@ -116,6 +132,39 @@ public final class FenceWiring {
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> false;
         }).toList();
         return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
+    }
+
+    /// Returns the host whose BMC a device calls to fence a node: the one with its address, or else the node's own.
+    Optional<Host> controlledHost(FenceDevice device, Node node) {
+        return behind(device, node.name()).or(() -> topology.find(node.machine(), Host.class));
+    }
+
+    /// Returns the machine that a device powers off to fence a node, if an address, an outlet or the name in its plug shows it.
+    public Optional<Machine> stoppedMachine(FenceDevice device, Node node) {
+        return switch (device.agent()) {
+            case CONTROLLER, OUTLET -> behind(device, node.name()).map(Machine.class::cast);
+            case HYPERVISOR -> namedByPlug(device, node, VirtualMachine.class);
+            case CHASSIS -> namedByPlug(device, node, Host.class);
+            case FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> Optional.empty();
+        };
+    }
+
+    private Optional<Machine> namedByPlug(FenceDevice device, Node node, Class<? extends Machine> kind) {
+        return onlyPlug(device, node).stream()
+                .flatMap(plug -> machinesByName.get().getOrDefault(plug.toLowerCase(Locale.ROOT), List.of()).stream())
+                .filter(kind::isInstance).findFirst();
+    }
+
+    /// Returns the other node whose name a device receives to fence a node, unless that is also the name of the node's own machine.
+    public Optional<Node> otherNodeAsPlug(FenceDevice device, Node node) {
+        boolean takesNames = device.agent() == FenceAgent.HYPERVISOR || device.agent() == FenceAgent.CHASSIS || device.agent() == FenceAgent.SBD;
+        return onlyPlug(device, node).filter(_ -> takesNames && stoppedMachine(device, node).isEmpty()).flatMap(nodes::find)
+                .filter(other -> !other.equals(node));
+    }
+
+    private static Optional<String> onlyPlug(FenceDevice device, Node node) {
+        List<String> plugs = FencePlug.handed(device, node.name());
+        return plugs.size() == 1 ? Optional.of(plugs.getFirst().strip()) : Optional.empty();
     }
 
     /// Whether an address or an outlet says that a device does not switch off a host when it is asked for a name.

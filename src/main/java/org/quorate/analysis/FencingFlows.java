@@ -9,7 +9,6 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 
@@ -51,7 +50,7 @@ final class FencingFlows {
 
     private Optional<Part> unit(FenceDevice device, Node target) {
         return switch (device.agent()) {
-            case CONTROLLER -> facts.topology().find(target.machine(), Host.class).map(host -> Part.controller(host.id()));
+            case CONTROLLER -> facts.fencePaths().wiring().controlledHost(device, target).map(host -> Part.controller(host.id()));
             case OUTLET -> facts.fencePaths().wiring().pdu(device).map(pdu -> Part.of(pdu.id()));
             case HYPERVISOR -> Platform.of(device.behaviour()).map(Platform::api).or(() -> hypervisor(device, target));
             default -> Platform.of(device.behaviour()).map(Platform::api);

@@ -78,7 +78,8 @@ public final class SbdFacts {
         return FenceAgent.of(agents.of(device)) == FenceAgent.SBD;
     }
 
-    private static Stream<String> disks(Primitive device) {
+    /// Returns the disks that an SBD fence device writes to.
+    public static Stream<String> disks(Primitive device) {
         return Stream.of("devices", "sbd_device").flatMap(name -> device.parameter(name).stream())
                 .flatMap(value -> Stream.of(value.split("[,;\\s]+"))).filter(disk -> !disk.isEmpty());
     }

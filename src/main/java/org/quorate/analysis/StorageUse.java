@@ -92,7 +92,7 @@ public final class StorageUse {
     }
 
     /// Returns those of some volumes that hold the disks of a resource. A device path takes precedence over the name of a pool.
-    List<SharedVolume> holding(Primitive resource, List<SharedVolume> volumes) {
+    public List<SharedVolume> holding(Primitive resource, List<SharedVolume> volumes) {
         if (volumes.isEmpty()) {
             return List.of();
         }
@@ -109,11 +109,15 @@ public final class StorageUse {
     /// Whether a resource, or the VM that it starts, names a DRBD device.
     public boolean isOnDrbd(Primitive primitive) {
         return isReplicated(primitive) || facts.topology().find(primitive.machine(), VirtualMachine.class).stream()
-                .flatMap(vm -> vm.disks().stream()).anyMatch(disk -> disk.startsWith(DRBD));
+                .flatMap(vm -> vm.disks().stream()).anyMatch(StorageUse::isDrbd);
     }
 
     private boolean isReplicated(Primitive primitive) {
-        return devices(primitive).anyMatch(device -> device.startsWith(DRBD));
+        return devices(primitive).anyMatch(StorageUse::isDrbd);
+    }
+
+    public static boolean isDrbd(String device) {
+        return device.startsWith(DRBD);
     }
 
     /// The file systems, pools and virtual machines that are linked to no storage. Any storage may hold their data.

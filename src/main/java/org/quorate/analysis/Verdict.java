@@ -171,7 +171,9 @@ public record Verdict(List<Reason> reasons) {
         /// it fails in the simulation of the node's own failure
         FAILS_WITH_NODE(Kind.IMPOSSIBLE),
         /// diskless SBD does not reset a remote node that keeps running
-        NEEDS_NODE_DOWN(Kind.CONDITIONAL);
+        NEEDS_NODE_DOWN(Kind.CONDITIONAL),
+        /// it reports success, but acts on other disks than those that the node uses
+        OTHER_DISK(Kind.IMPOSSIBLE);
 
         private final Kind kind;
 

@@ -20,8 +20,7 @@ class FencingTest {
     void aControllerThatAnswersForEveryNodeSwitchesOffTheWrongMachine() {
         assertThat(CheckAnswer.to("hostcheck-none-nolist.xml").errors())
                 .containsExactly("FEN-13 f1");
-        assertThat(SimulateAnswer.to("hostcheck-none-nolist.xml", "--fail", "host:node3").unfenced())
-                .containsExactly("node3 [other-machine]");
+        assertThat(SimulateAnswer.to("hostcheck-none-nolist.xml", "--fail", "host:node3").warnings()).containsExactly("fencing-missed");
     }
 
     @Test

@@ -3,11 +3,13 @@ package org.quorate.rules.fencing;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.ResourceRemedy;
 
 /// Fixes that change the targets of a fence device. A fix is empty if [FenceTargets] refuses the change.
 public final class TargetRemedy {
@@ -26,6 +28,14 @@ public final class TargetRemedy {
     public static Optional<Edit> setOutlets(FenceDevice device, String node, List<String> outlets) {
         String label = "Map %s to outlet %s in %s".formatted(node, String.join(", ", outlets), device.name());
         return ifPossible(label, device, targets -> targets.add(node, outlets));
+    }
+
+    public static Optional<Edit> setPlug(FenceDevice device, String node, String plug) {
+        Optional<String> fixed = Stream.of("plug", "port").filter(name -> device.primitive().parameter(name).isPresent()).findFirst();
+        if (fixed.isPresent() && device.targets().size() == 1) {
+            return Optional.of(ResourceRemedy.setParameter(device.primitive(), fixed.get(), plug));
+        }
+        return ifPossible("Map %s to %s in %s".formatted(node, plug, device.name()), device, targets -> targets.add(node, List.of(plug)));
     }
 
     /// Removes the device with its last target.

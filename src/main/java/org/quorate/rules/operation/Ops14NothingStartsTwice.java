@@ -3,9 +3,11 @@ package org.quorate.rules.operation;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.effect.WrittenVolumes;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
 import org.quorate.rules.Problem;
@@ -14,6 +16,7 @@ import org.quorate.rules.Remedy;
 final class Ops14NothingStartsTwice extends BuiltInRule {
 
     private static final String PROBES = "enable-startup-probes";
+    private static final String REQUIRES = "requires";
 
     Ops14NothingStartsTwice() {
         super(declare("OPS-14").fixExemption(FixExemption.PROTECTS_DATA));
@@ -28,14 +31,25 @@ final class Ops14NothingStartsTwice extends BuiltInRule {
                         .withCase("no-probes").at(PROBES)
                         .because("A resource that is already running can start a second time, and two nodes can write to one disk.")
                         .fix(Remedy.removeProperty(PROBES)));
-        Stream<Problem> hasty = facts.topology().all(Primitive.class)
-                .filter(each -> facts.fencing().isEnabled() && facts.resources().cloneOf(each.name()).isEmpty()
-                        && (facts.agent(each).is(AgentTrait.STORAGE) || facts.agent(each).is(AgentTrait.MACHINE)))
-                .flatMap(each -> facts.resources().inherited(each, "requires", cluster.resourceDefaults())
-                        .filter(value -> value.equals("nothing") || value.equals("quorum"))
-                        .map(value -> Problem.of("%s has requires=%s, so it can start elsewhere before its failed node is fenced."
-                                .formatted(each.name(), value), each.id()).withCase("requires").at("requires")
-                                .because("Two nodes can then write to the same disk.")).stream());
+        Stream<Problem> hasty = facts.resources().all().filter(_ -> facts.fencing().isEnabled())
+                .flatMap(each -> facts.resources().inherited(each, REQUIRES, cluster.resourceDefaults())
+                        .filter(value -> (value.equals("nothing") || value.equals("quorum")) && isExclusiveWriter(facts, each))
+                        .map(value -> hasty(facts, each, value)).stream());
         return Stream.concat(blind, hasty);
+    }
+
+    private static boolean isExclusiveWriter(Facts facts, Resource resource) {
+        boolean isStorageOrMachine = resource instanceof Primitive primitive
+                && (facts.agent(primitive).is(AgentTrait.STORAGE) || facts.agent(primitive).is(AgentTrait.MACHINE));
+        return facts.resources().cloneOf(resource.name()).isEmpty() && (isStorageOrMachine || WrittenVolumes.of(facts).isWriter(resource));
+    }
+
+    private static Problem hasty(Facts facts, Resource resource, String value) {
+        boolean unfences = facts.topology().fenceDevices().anyMatch(device -> device.meta("provides").filter("unfencing"::equals)
+                .isPresent());
+        return Problem.of("%s has requires=%s, so it can start elsewhere before its failed node is fenced.".formatted(resource.name(),
+                value),
+                resource.id()).withCase(REQUIRES).at(REQUIRES).because("Two nodes can then write to the same disk.")
+                .fix(Remedy.setMeta(resource, REQUIRES, unfences ? "unfencing" : "fencing"));
     }
 }

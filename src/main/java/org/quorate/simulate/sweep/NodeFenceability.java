@@ -19,6 +19,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.analysis.Verdict.Kind;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -37,7 +38,7 @@ public final class NodeFenceability {
     private NodeFenceability(Facts facts, Row configured) {
         hosts = configured instanceof WithHost guest ? guest.hosts().stream().map(host -> of(facts, host)).toList() : List.of();
         row = switch (configured) {
-            case ByDevice own -> afterOwnFailure(facts, own);
+            case ByDevice own -> afterOwnFailure(facts, withEffects(facts, own));
             case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList());
         };
         isNeeded = !row.isOfOnlyMember(facts.nodes());
@@ -69,6 +70,37 @@ public final class NodeFenceability {
         return fresh.keep(NodeFenceability.class, configured.node(), () -> new NodeFenceability(fresh, configured));
     }
 
+    /// Marks the levels that report success and miss. Pacemaker never reaches the levels behind such a one.
+    private static ByDevice withEffects(Facts facts, ByDevice row) {
+        List<Way> ways = new ArrayList<>();
+        Optional<Verdict.Reason> earlier = Optional.empty();
+        boolean isDecided = false;
+        for (Way way : row.ways()) {
+            boolean succeeds = facts.fenceAvailability().reportsSuccess(row.node(), way);
+            Optional<Verdict.Reason> miss = !succeeds ? Optional.empty() : FenceEffects.of(facts).miss(row.node(), way.devices())
+                    .map(found -> new Verdict.Reason(found.cause(), found.reason()));
+            Optional<Verdict.Reason> added = earlier.or(() -> miss).filter(reason -> !way.verdict().has(reason.cause()));
+            ways.add(added.map(reason -> withReason(way, reason)).orElse(way));
+            if (!isDecided && succeeds && !way.verdict().has(Cause.NEEDS_SYSTEM)) {
+                isDecided = true;
+                earlier = miss.map(reason -> new Verdict.Reason(reason.cause(), hiding(way, reason)));
+            }
+        }
+        return new ByDevice(row.node(), ways, row.enabled(), row.known());
+    }
+
+    private static String hiding(Way way, Verdict.Reason reason) {
+        String name = way.level().map(level -> "level " + level.index()).orElse(way.devices().getFirst());
+        return reason.cause() == Cause.PRETENCE ? "the node is already down (%s only reports success)".formatted(name)
+                : "%s reports success first, although %s".formatted(name, reason.text());
+    }
+
+    private static Way withReason(Way way, Verdict.Reason reason) {
+        List<Verdict.Reason> reasons = new ArrayList<>(way.verdict().reasons());
+        reasons.add(reason);
+        return new Way(way.level(), way.cells(), new Verdict(reasons));
+    }
+
     private static ByDevice afterOwnFailure(Facts facts, ByDevice row) {
         Part failed = NodeLosses.part(facts, row.node());
         // Fencing that needs no running resource works in every placement, and saves the simulation.
@@ -91,9 +123,8 @@ public final class NodeFenceability {
         }
         FenceAvailability.Attempt attempt =
                 attempts.stream().filter(each -> each.devices().equals(way.devices())).findFirst().orElse(attempts.getLast());
-        List<Verdict.Reason> reasons = new ArrayList<>(way.verdict().reasons());
-        reasons.add(new Verdict.Reason(Cause.FAILS_WITH_NODE, "if %s fails, %s".formatted(node.name(), attempt.reason().text())));
-        return new Way(way.level(), way.cells(), new Verdict(reasons));
+        return withReason(way, new Verdict.Reason(Cause.FAILS_WITH_NODE, "if %s fails, %s".formatted(node.name(), attempt.reason()
+                .text())));
     }
 
     public Node node() {

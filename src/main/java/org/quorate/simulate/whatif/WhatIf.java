@@ -419,6 +419,7 @@ public final class WhatIf implements Baseline {
         warnings.addAll(ReplicaCaveats.warnings(running, course, after));
         warnings.addAll(RemoteConsequences.warnings(facts, course, after));
         RemoteResets.warning(facts, course).ifPresent(warnings::add);
+        EarlyWriters.warning(facts, course, timeline.actions()).ifPresent(warnings::add);
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),

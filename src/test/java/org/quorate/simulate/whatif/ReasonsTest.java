@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.Verdict;
 import org.quorate.simulate.quorum.Reason.Key;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
@@ -95,7 +96,8 @@ class ReasonsTest {
                 new Warning.FencingDisabled(NODES), new Warning.NobodyCanFence(NODES), new Warning.OnlyOneCanFence(NODES),
                 new Warning.OneFencesFirst(NODES), new Warning.FencingRace(NODES), new Warning.RandomRace(NODES),
                 new Warning.NotReset(NODES, Warning.NotReset.Cause.SLOW_QUORUM_DEVICE), new Warning.RemoteMayReset(NODES),
-                new Warning.Pretended(NODES, true), new Warning.StorageWaits(NODES),
+                new Warning.FencingMissed(NODES, Verdict.Cause.PRETENCE, "it misses", NODES),
+                new Warning.StartsBeforeFencing(NODES), new Warning.StorageWaits(NODES),
                 new Warning.LocksAwaitFencing(NODES, NODES), new Warning.FailuresExpired(NODES),
                 new Warning.StopBlocked(NODES, false), new Warning.NotReconnected(NODES), new Warning.DisabledFenced(NODES),
                 new Warning.ConnectionStuck("remote1", "node1"), new Warning.Replicas(ReplicaRisk.NO_FAILOVER, "db", NODES),
@@ -104,7 +106,7 @@ class ReasonsTest {
         assertThat(all).extracting(Object::getClass).as("all warnings").isEqualTo(List.of(Warning.class.getPermittedSubclasses()));
         assertThat(all).extracting(Warning::word).containsExactly("unstable-membership", "members-disagree", "fencing-disabled",
                 "nobody-can-fence", "only-one-can-fence", "one-fences-first", "fencing-race", "random-race", "not-reset",
-                "remote-may-reset", "pretended",
+                "remote-may-reset", "pretended", "starts-before-fencing",
                 "storage-waits", "locks-await-fencing", "failures-expired", "stop-blocked", "not-reconnected", "disabled-fenced",
                 "connection-stuck", "no-failover", "start-circle", "address-kept");
     }

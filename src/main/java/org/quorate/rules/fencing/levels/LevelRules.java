@@ -19,6 +19,6 @@ public final class LevelRules {
                 new Fen25ControllerSharesPower(),
                 new Fen26PathApartFromLinks(),
                 new Fen56OrderOfDevices(),
-                new Fen62AllDisksInOneLevel());
+                new Fen62EffectCoversWriters());
     }
 }

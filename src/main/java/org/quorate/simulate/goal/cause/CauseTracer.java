@@ -378,14 +378,17 @@ final class CauseTracer {
 
     private CauseChain twoWriters(Resource service) {
         chain.add(service, trial.effect().state().text(1));
-        Optional<Warning> unsafe = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.TWICE).findFirst();
-        Optional<String> early = fates(service).filter(fate -> TwoWriters.writesBeforeFencing(facts, outcome, fate)).map(Fate::resource)
-                .findFirst();
-        Phrase cause = unsafe.map(CauseTracer::phrase)
-                .or(() -> early.map(name -> Phrase.of("%s does not wait for fencing, because of its requires option", name)))
+        Optional<Warning> unsafe = outcome.warnings().stream()
+                .filter(each -> TwoWriters.by(facts, outcome, each).contains(facts.resources().outermost(service).name())).findFirst();
+        if (unsafe.orElse(null) instanceof Warning.StartsBeforeFencing(List<String> writers)) {
+            String early = writers.stream().filter(name -> facts.resources().isIn(name, service)).findFirst().orElse(writers.getFirst());
+            chain.add(resource(early), "takes over before the failed node is fenced");
+            return chain.end(Kind.TWO_WRITERS, List.of(service.name()),
+                    Phrase.of("%s does not wait for fencing, because of its requires option", early));
+        }
+        unsafe.ifPresent(_ -> chain.add("Fencing", "does not stop the first writer", Optional.empty()));
+        Phrase cause = unsafe.map(each -> each instanceof Warning.FencingMissed missed ? Phrase.of("%s", missed.reason()) : phrase(each))
                 .orElseGet(() -> Phrase.of("two nodes can write to the data of %s at the same time", service.name()));
-        unsafe.ifPresentOrElse(_ -> chain.add("Fencing", "does not stop the first writer", Optional.empty()),
-                () -> early.ifPresent(name -> chain.add(resource(name), "takes over before the failed node is fenced")));
         return chain.end(Kind.TWO_WRITERS, List.of(unsafe.map(Warning::word).orElse(service.name())), cause);
     }
 

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.effect.FenceEffect;
+import org.quorate.analysis.effect.FenceEffects;
+import org.quorate.analysis.effect.NodeMachines;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.schedule.Assignment;
@@ -68,6 +71,7 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
 
         FailureScope build(boolean isEventful) {
             add("fails");
+            NodeMachines.of(facts).misaddressed().forEach(node -> statements.add(new Statement("misaddressed", List.of(node.name()))));
             return new FailureScope(nodes, resources, statements, isEventful);
         }
 
@@ -87,6 +91,7 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
             plan.lost().forEach(node -> lost.add(node.name()));
             plan.duties().forEach(duty -> addNode(duty.cause() + " " + duty.isPossible() + ", holder lost: "
                     + lost.contains(placement.getOrDefault(duty.target().name(), "")), duty.target().name()));
+            plan.duties().forEach(this::addEffect);
             plan.unfenced().forEach(node -> addNode("unfenced", node.name()));
             plan.apart().forEach(node -> addNode("apart", node));
             if (lost.stream().flatMap(name -> facts.nodes().find(name).stream()).anyMatch(Node::isClusterNode)) {
@@ -96,6 +101,16 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
             }
             if (plan.situation().banned().stream().anyMatch(name -> isFenceDevice(name) && lost.contains(placement.get(name)))) {
                 add("a fence device cannot start again");
+            }
+        }
+
+        private void addEffect(FencingPlan.Duty duty) {
+            FenceEffects effects = FenceEffects.of(facts);
+            FenceEffect effect = effects.on(duty.target(), duty.outlook().devices());
+            if (effect instanceof FenceEffect.Misses) {
+                add("is missed by fencing", duty.target().name());
+            } else if (effect instanceof FenceEffect.CutsStorage storage) {
+                effects.writersDespite(storage).forEach(writer -> add("can still write", duty.target().name(), writer.resource().name()));
             }
         }
 

@@ -103,7 +103,9 @@ public final class FencingStage {
             selfReset.spared(duties).ifPresent(warnings::add);
         }
         selfReset.sparedRemotes(duties, outage).ifPresent(warnings::add);
-        pretended(duties, warnings);
+        MissedWriters missed = new MissedWriters(facts, failures);
+        warnings.addAll(missed.after(duties));
+        warnings.addAll(missed.ofGuests(duties));
         if (!duties.isEmpty()) {
             List<PartitionVotes> continuing = acting.stream().map(perPartition::get).toList();
             new KeptAddresses(facts, before, outage).after(duties, continuing).ifPresent(warnings::add);
@@ -130,7 +132,9 @@ public final class FencingStage {
                             plan.failures().outage(), all));
         }
         List<Warning> warnings = new ArrayList<>(plan.warnings());
-        selfReset.sparedRemotes(all.subList(plan.duties().size(), all.size()), plan.failures().outage()).ifPresent(warnings::add);
+        List<Duty> added = all.subList(plan.duties().size(), all.size());
+        selfReset.sparedRemotes(added, plan.failures().outage()).ifPresent(warnings::add);
+        warnings.addAll(new MissedWriters(facts, plan.failures()).after(added));
         boolean strands = all.stream().anyMatch(duty -> duty.cause() == FencingPlan.Cause.STRANDED);
         List<Duty> ordered = strands ? order.inTurn(all, plan.failures().condition().stuck()) : all;
         List<String> fenced = ordered.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
@@ -149,17 +153,6 @@ public final class FencingStage {
             warnings.add(new Warning.StorageWaits(waiting));
         }
         locks.awaitingFencing(before, partitions, duties).ifPresent(warnings::add);
-    }
-
-    private void pretended(List<Duty> duties, List<Warning> warnings) {
-        Map<Boolean, List<String>> nodes = duties.stream().filter(duty -> duty.isPossible() && facts.fencing().isPretence(duty.outlook().devices()))
-                .collect(Collectors.partitioningBy(duty -> duty.cause() != FencingPlan.Cause.GONE && duty.cause() != FencingPlan.Cause.UNSEEN,
-                        Collectors.mapping(duty -> duty.target().name(), Collectors.toList())));
-        nodes.forEach((up, names) -> {
-            if (!names.isEmpty()) {
-                warnings.add(new Warning.Pretended(names, up));
-            }
-        });
     }
 
     /// A partition follows its DC, which is taken to be the member with the lowest node id.

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.effect.FenceEffect;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
@@ -42,10 +42,7 @@ record KeptAddresses(Facts facts, ClusterCondition before, Outage outage) {
     }
 
     private boolean cutsOnlyStorage(Duty duty) {
-        List<FenceAgent> agents = duty.outlook().devices().stream()
-                .map(name -> facts.fencing().device(name).map(FenceDevice::agent).orElse(FenceAgent.WATCHDOG))
-                .filter(agent -> agent != FenceAgent.PRETENCE).distinct().toList();
-        return agents.equals(List.of(FenceAgent.FABRIC));
+        return FenceEffects.of(facts).on(duty.target(), duty.outlook().devices()) instanceof FenceEffect.CutsStorage;
     }
 
     private boolean keepsRunning(Duty duty, List<PartitionVotes> continuing) {

@@ -13,6 +13,8 @@ import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.effect.FenceEffect;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
@@ -98,8 +100,9 @@ public final class Race {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
                 FenceAvailability.Outlook outlook =
                         facts.fenceAvailability().withPlacement(before.placement()).outlook(target, shooters, outage);
-                pretends |= outlook.possible() && facts.fencing().isPretence(outlook.devices());
-                if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
+                boolean misses = outlook.possible() && FenceEffects.of(facts).on(target, outlook.devices()) instanceof FenceEffect.Misses;
+                pretends |= misses;
+                if (outlook.possible() && !misses) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
                     List<FencingTimes.Failure> failures = new FencingTimes(facts).failures(outlook.failed(), target.name());

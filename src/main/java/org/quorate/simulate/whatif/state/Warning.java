@@ -2,6 +2,7 @@ package org.quorate.simulate.whatif.state;
 
 import java.util.List;
 import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.analysis.Verdict;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.text.Names;
@@ -95,13 +96,21 @@ public sealed interface Warning {
         }
     }
 
-    /// Nodes count as fenced, and nothing has switched them off.
+    /// Nodes count as fenced, but the effect of their fencing misses them or what they write.
     ///
-    /// @param up whether they live
-    record Pretended(List<String> nodes, boolean up) implements Warning {
-
-        public Pretended {
+    /// @param reason  a clause
+    /// @param writers the primitives and bundles that can still run or write there
+    record FencingMissed(List<String> nodes, Verdict.Cause cause, String reason, List<String> writers) implements Warning {
+        public FencingMissed {
             nodes = List.copyOf(nodes);
+            writers = List.copyOf(writers);
+        }
+    }
+
+    /// Primitives or bundles take over before the node that ran them is fenced.
+    record StartsBeforeFencing(List<String> writers) implements Warning {
+        public StartsBeforeFencing {
+            writers = List.copyOf(writers);
         }
     }
 
@@ -208,8 +217,8 @@ public sealed interface Warning {
     default Danger danger() {
         return switch (this) {
             case Replicas replicas -> replicas.risk().danger();
-            case Pretended(List<String> _, boolean up) -> up ? Danger.TWICE : Danger.LUCK;
-            case FencingDisabled _, NotReset _ -> Danger.TWICE;
+            case FencingMissed missed -> missed.writers().isEmpty() ? Danger.LUCK : Danger.TWICE;
+            case FencingDisabled _, NotReset _, StartsBeforeFencing _ -> Danger.TWICE;
             case NobodyCanFence(List<String> twice) -> twice.isEmpty() ? Danger.RACE : Danger.TWICE;
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
@@ -238,7 +247,8 @@ public sealed interface Warning {
             case StorageWaits _ -> "storage-waits";
             case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
-            case Pretended _ -> "pretended";
+            case FencingMissed missed -> missed.cause() == Verdict.Cause.PRETENCE ? "pretended" : "fencing-missed";
+            case StartsBeforeFencing _ -> "starts-before-fencing";
             case NotReconnected _ -> "not-reconnected";
             case ConnectionStuck _ -> "connection-stuck";
             case DisabledFenced _ -> "disabled-fenced";
@@ -294,9 +304,13 @@ public sealed interface Warning {
                     ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
                             + "or a watchdog script such as fence_scsi_check that reboots the node.")
                             .formatted(Names.listed(nodes, Prose.MOST), Names.listed(addresses, Prose.MOST));
-            case Pretended(List<String> nodes, boolean up) ->
-                    "Fencing of %s reports success without powering anything off%s".formatted(String.join(", ", nodes),
-                            up ? ", so resources run twice." : ". This is harmless here, because no resources still run there.");
+            case FencingMissed(List<String> nodes, Verdict.Cause _, String reason, List<String> writers) ->
+                    "Pacemaker treats %s as fenced, although %s. %s".formatted(Names.listed(nodes, Prose.MOST), reason,
+                            writers.isEmpty() ? "This is harmless here, because no resources still run there."
+                                    : Names.listed(writers, Prose.MOST) + " can run twice and corrupt data.");
+            case StartsBeforeFencing(List<String> writers) ->
+                    "The requires option lets %s take over before the failed node is fenced, so two nodes can write to the same data."
+                            .formatted(Names.listed(writers, Prose.MOST));
             case FailuresExpired(List<String> resources) ->
                     ("This prediction assumes that the failure-timeout of %s has expired. "
                             + "Until then, earlier failures count towards migration-threshold.")

@@ -154,10 +154,11 @@ final class RecoverySteps {
         return problem.isConnection(fate.instance()) && !problem.requiresFencing(fate.instance()) ? Awaits.REMOTE_FENCING : Awaits.FENCING;
     }
 
-    /// Resources in a lost guest node count as stopped only after fencing, whatever they require.
+    /// Resources in a lost guest node count as stopped when that guest is fenced, whatever they require.
     private static Awaits impliedAwaits(Fate fate, Course course) {
         Optional<String> guest = fate.from().filter(node -> course.decision().problem().container(node).isPresent());
-        return guest.filter(node -> isFenced(node, course)).isPresent() ? Awaits.FENCING : awaits(fate, course);
+        return guest.filter(node -> !course.isAlive(node)).map(node -> isFenced(node, course) ? Awaits.FENCING : Awaits.PLAN)
+                .orElseGet(() -> awaits(fate, course));
     }
 
     private static boolean isFenced(String node, Course course) {

@@ -82,7 +82,7 @@ class CauseChainTest {
 
     @Test
     void aWriterThatDoesNotWaitForFencingIsNamed() {
-        Design design = read("three-weaknesses", "fstype: xfs}", "$0, meta: {requires: quorum}");
+        Design design = read("three-weaknesses", "group: shop", "$0, meta: {requires: quorum}");
 
         assertThat(names(chain(design, "shop", FailureKind.HOST))).startsWith("shop data n");
     }

@@ -4,9 +4,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
 
-class Fen62AllDisksInOneLevelTest {
+class Fen62EffectCoversWritersTest {
 
-    private final Fen62AllDisksInOneLevel rule = new Fen62AllDisksInOneLevel();
+    private final Fen62EffectCoversWriters rule = new Fen62EffectCoversWriters();
 
     private static Designs split() {
         return Designs.cluster().nodes(2).fence("red", "fence_scsi", "node1").param("red", "devices", "/dev/red")
