@@ -112,15 +112,25 @@ public final class Endpoints {
     }
 
     private Optional<ElementId> owner(QuorumDevice device) {
-        return device.host().map(addressBook()::owners).filter(owners -> owners.size() == 1).map(owners -> owners.getFirst().element());
+        return device.host().map(addressBook()::owners).filter(owners -> owners.size() == 1).map(owners -> owners.getFirst().element())
+                .or(() -> nodeWithoutMachine(device).map(Node::element));
     }
 
-    /// Returns a qnetd host. Its `place` supplies the site if the object with its address has none.
+    /// Returns the remote or guest node that has the address of a qnetd host, if the design has no machine for it.
+    private Optional<Node> nodeWithoutMachine(QuorumDevice device) {
+        Optional<String> address = device.host().filter(host -> addressBook().owners(host).isEmpty()).map(Addresses::plain);
+        return facts.remotes().stream().filter(remote -> remote.node().machine().isEmpty())
+                .filter(remote -> address.equals(Optional.of(Addresses.plain(remote.writtenAddress().orElse(remote.node().name())))))
+                .map(Remote::node).findFirst();
+    }
+
+    /// Returns a qnetd host. Its `place` supplies the site and the resource if the object with its address has none.
     Endpoint of(QuorumDevice device) {
         String address = device.host().orElse(device.name());
-        Endpoint host = at(address);
+        Endpoint host = nodeWithoutMachine(device).map(node -> at(of(node), address)).orElseGet(() -> at(address));
         Endpoint placed = device.place().map(place -> at(of(Part.of(place)), address)).orElse(host);
-        return owner(device).isEmpty() ? placed : host.withSite(host.site().or(placed::site));
+        return owner(device).isEmpty() ? placed
+                : host.withSite(host.site().or(placed::site)).withResource(host.resource().or(placed::resource));
     }
 
     /// Narrows an endpoint to the network of one of its addresses.

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
@@ -17,7 +19,7 @@ public final class Members {
     /// the route of each link from a node to each node before it
     private final Route[][][] links;
     /// empty: there is no quorum device
-    private final List<Route> toQnetd;
+    private final List<CachedRoute> toQnetd;
 
     Members(Facts facts) {
         tree = facts.faultTree();
@@ -29,7 +31,7 @@ public final class Members {
                 links[a][b] = facts.flows().membership(nodes.get(a), nodes.get(b)).stream().map(facts.routes()::of).toArray(Route[]::new);
             }
         }
-        toQnetd = nodes.stream().flatMap(node -> facts.flows().quorumDevice(node).stream()).map(facts.routes()::of).toList();
+        toQnetd = nodes.stream().flatMap(node -> facts.flows().quorumDevice(node).stream()).map(flow -> new CachedRoute(facts, flow)).toList();
     }
 
     private int[] life(Node node) {
@@ -94,18 +96,24 @@ public final class Members {
         return true;
     }
 
-    /// Those that reach the quorum device's host.
+    /// Those that reach the quorum device's host, if a managed VM or floating IP address runs on a connected host.
     public BitSet toQnetd(BitSet up, Outage outage) {
+        return toQnetd(up, outage, Optional.empty());
+    }
+
+    /// @param placement the node of each running resource; empty: not known
+    public BitSet toQnetd(BitSet up, Outage outage, Optional<Map<String, String>> placement) {
         BitSet reaching = new BitSet();
         if (!toQnetd.isEmpty()) {
-            up.stream().filter(i -> toQnetd.get(i).isOpen(outage)).forEach(reaching::set);
+            up.stream().filter(i -> toQnetd.get(i).get(placement).isOpen(outage)).forEach(reaching::set);
         }
         return reaching;
     }
 
     /// Whether the qnetd host is a VM or an address that a resource of this cluster provides.
     public boolean runsOwnQnetd() {
-        return !toQnetd.isEmpty() && toQnetd.getFirst().flow().destinations().stream().allMatch(host -> host.resource().isPresent());
+        return !toQnetd.isEmpty()
+                && toQnetd.getFirst().get(Optional.empty()).flow().destinations().stream().allMatch(host -> host.resource().isPresent());
     }
 
     private static boolean anyDead(int[] parts, BitSet dead) {

@@ -3,8 +3,11 @@ package org.quorate.simulate.quorum;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Members;
@@ -13,26 +16,45 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Machine;
 import org.quorate.simulate.quorum.Partitioning.Partition;
+import org.quorate.simulate.schedule.FreshStart;
+import org.quorate.simulate.schedule.Startup;
 
 /// Defines the loss of a node for goals and summaries: its machine fails, with all that runs on it, such as qnetd or another node.
 public final class NodeLosses {
 
     private final Facts facts;
+    /// The node of each running resource; empty: the qnetd host depends on none.
+    private final Optional<Map<String, String>> placement;
     /// The cluster nodes whose loss takes more from the membership than the node itself.
     private final List<String> carriers = new ArrayList<>();
 
-    private NodeLosses(Facts facts) {
+    private NodeLosses(Facts facts, Optional<Map<String, String>> placement) {
         this.facts = facts;
+        this.placement = placement;
+        boolean isQnetdReached = reachesQnetd(after(List.of()));
         for (Node node : facts.nodes().clusterNodes()) {
             Outage alone = facts.faultTree().outage(List.of(Part.of(node.element())));
-            if (node.machine().isPresent() && !partitioning(facts, alone).equals(after(List.of(node.name())))) {
+            Partitioning withMachine = after(List.of(node.name()));
+            if (!partitioning(alone).equals(withMachine) || (isQnetdReached && !reachesQnetd(withMachine))) {
                 carriers.add(node.name());
             }
         }
     }
 
     static NodeLosses of(Facts facts) {
-        return facts.keep(NodeLosses.class, () -> new NodeLosses(facts));
+        return facts.keep(NodeLosses.class, () -> facts.members().runsOwnQnetd()
+                ? of(facts, FreshStart.of(facts).startup()) : new NodeLosses(facts, Optional.empty()));
+    }
+
+    /// The same for the placement of one state.
+    static NodeLosses of(Facts facts, Startup state) {
+        Map<String, String> placement = new HashMap<>();
+        state.assignment().places().forEach((instance, placed) -> placed.runsOn().ifPresent(node -> placement.put(instance, node)));
+        return new NodeLosses(facts, Optional.of(placement));
+    }
+
+    private static boolean reachesQnetd(Partitioning partitioning) {
+        return partitioning.partitions().stream().anyMatch(partition -> !partition.toQnetd().isEmpty());
     }
 
     /// Returns the part that fails when a node is lost.
@@ -41,17 +63,17 @@ public final class NodeLosses {
     }
 
     /// Returns the same membership as a prediction.
-    static Partitioning partitioning(Facts facts, Outage outage) {
+    Partitioning partitioning(Outage outage) {
         Members members = facts.members();
         BitSet up = members.alive(outage.numbers());
-        return Partitioning.of(members, members.partitions(up, outage, List.of()).partitions(), members.toQnetd(up, outage));
+        return Partitioning.of(members, members.partitions(up, outage, List.of()).partitions(), members.toQnetd(up, outage, placement));
     }
 
     /// Returns the membership after cluster nodes are lost at once.
     Partitioning after(Collection<String> nodes) {
         List<Part> parts =
                 facts.nodes().clusterNodes().stream().filter(node -> nodes.contains(node.name())).map(node -> part(facts, node)).toList();
-        return partitioning(facts, facts.faultTree().outage(parts));
+        return partitioning(facts.faultTree().outage(parts));
     }
 
     /// Returns what remains of a partition that loses some of its nodes.

@@ -12,9 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
+import org.quorate.simulate.schedule.Startup;
 
 /// What becomes of quorum when something fails at once in a cluster that runs with all of its nodes, or [#without] some.
 public final class QuorumOutlook {
@@ -25,22 +27,31 @@ public final class QuorumOutlook {
     private final Facts facts;
     private final VoteState running;
     private final Set<String> down;
+    private final Lazy<NodeLosses> losses;
     /// by who is left together, as far as somebody has asked; several rules and the window ask the same
     private final Map<Partitioning, VoteState> known = new ConcurrentHashMap<>();
 
-    private QuorumOutlook(Facts facts, VoteState running, Set<String> down) {
+    private QuorumOutlook(Facts facts, VoteState running, Set<String> down, Lazy<NodeLosses> losses) {
+        this.losses = losses;
         this.facts = facts;
         this.running = running;
         this.down = down;
     }
 
     public static QuorumOutlook of(Facts facts) {
-        return facts.keep(QuorumOutlook.class, "", () -> new QuorumOutlook(facts, VoteState.running(VoteRules.of(facts)), Set.of()));
+        return facts.keep(QuorumOutlook.class, "",
+                () -> new QuorumOutlook(facts, VoteState.running(VoteRules.of(facts)), Set.of(), new Lazy<>(() -> NodeLosses.of(facts))));
     }
 
     /// The same for a cluster in which some nodes are already down.
     public QuorumOutlook without(Set<String> nodes, Optional<Boolean> reportedQuorum) {
-        return nodes.isEmpty() ? this : new QuorumOutlook(facts, VoteState.found(running.rules(), nodes, reportedQuorum), Set.copyOf(nodes));
+        return nodes.isEmpty() ? this
+                : new QuorumOutlook(facts, VoteState.found(running.rules(), nodes, reportedQuorum), Set.copyOf(nodes), losses);
+    }
+
+    /// The same with the resources on other nodes than after a fresh start. That matters if one of them provides the qnetd host.
+    public QuorumOutlook placedAs(Startup state) {
+        return facts.members().runsOwnQnetd() ? new QuorumOutlook(facts, running, down, new Lazy<>(() -> NodeLosses.of(facts, state))) : this;
     }
 
     /// The cluster nodes that are up.
@@ -55,7 +66,7 @@ public final class QuorumOutlook {
 
     /// After an outage, with the same membership as in predictions.
     public VoteState after(Outage outage) {
-        return next(NodeLosses.partitioning(facts, outage));
+        return next(losses.get().partitioning(outage));
     }
 
     /// After cluster nodes are lost, and nothing else.
@@ -70,13 +81,13 @@ public final class QuorumOutlook {
 
     /// After the machines of cluster nodes fail, with all that runs on them.
     VoteState afterFailureOf(Collection<String> nodes) {
-        return nodes.isEmpty() ? afterLossOf(nodes) : next(NodeLosses.of(facts).after(nodes));
+        return nodes.isEmpty() ? afterLossOf(nodes) : next(losses.get().after(nodes));
     }
 
     /// How many cluster nodes may fail at once, whichever they are, after the quorum device is lost; empty: that alone ends quorum.
     public OptionalInt toleratedWithoutDevice() {
         VoteState without = afterLossOfDevice();
-        Predicate<List<String>> keepsQuorum = lost -> without.next(NodeLosses.of(facts).after(lost).withoutQnetd()).isQuorate();
+        Predicate<List<String>> keepsQuorum = lost -> without.next(losses.get().after(lost).withoutQnetd()).isQuorate();
         return IntStream.range(0, voters().size()).takeWhile(count -> candidates(count).stream().allMatch(keepsQuorum))
                 .max();
     }
@@ -85,7 +96,7 @@ public final class QuorumOutlook {
     List<List<String>> candidates(int count) {
         List<String> all = heaviest(voters().size(), facts.votes().tieNode(), false);
         List<String> byOwnVotes = Stream.concat(worst(count).stream(), all.stream()).distinct().toList();
-        return NodeLosses.of(facts).orders(byOwnVotes).stream().map(order -> order.stream().limit(count).toList()).distinct().toList();
+        return losses.get().orders(byOwnVotes).stream().map(order -> order.stream().limit(count).toList()).distinct().toList();
     }
 
     /// Which cluster nodes to lose hurts most: those with most votes, or among them the one that breaks ties.

@@ -130,7 +130,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         }
         for (Node node : facts.nodes().clusterNodes()) {
             if (node.machine().flatMap(facts.failureDomains()::find).isEmpty()) {
-                rows.add(row("node " + node.name(), Optional.of(node.element()), outlook.afterLossOf(List.of(node.name()))));
+                rows.add(row("node " + node.name(), Optional.of(node.element()), outlook.afterFailureOf(List.of(node.name()))));
             }
         }
         facts.topology().quorumDevice().ifPresent(device ->

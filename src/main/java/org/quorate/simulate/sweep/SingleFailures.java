@@ -28,6 +28,7 @@ import org.quorate.simulate.whatif.impact.ActiveMembers;
 import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.membership.HostedQnetd;
 import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.Unavailable;
 
@@ -39,7 +40,8 @@ public final class SingleFailures {
     /// @param stranded    the remote nodes that only the scheduler finds must be fenced, and that the plan therefore lacks
     /// @param isShareable whether it holds for equivalent failures. Reasons and doubts contain names, so they prevent that
     private record Simulation(Footprint footprint, List<String> lost, Map<String, String> unavailable, Map<String, ServiceEffect> effects,
-            Map<String, Integer> demand, RecoveryTimes times, List<FencingOutcome> stranded, boolean isShareable) {
+            Map<String, Integer> demand, RecoveryTimes times, List<FencingOutcome> stranded, boolean isShareable,
+            boolean isQuorate) {
     }
 
     /// The first failure with each outcome. Threads race for that, but a later search must ask for the same kept predictions.
@@ -130,8 +132,9 @@ public final class SingleFailures {
         }
         List<String> lost = counterparts(simulation.lost(), simulation.footprint(), footprint);
         Stream<String> stranded = simulation.stranded().stream().filter(each -> !each.possible()).map(FencingOutcome::node);
-        return new Failure(events, plan.isQuorate(), Stream.concat(stuck(plan).stream(), stranded).toList(), lost,
-                simulation.unavailable(),
+        // The recovery can stop a qnetd host that depends on the cluster.
+        boolean isQuorate = HostedQnetd.of(whatIf.facts()).exists() ? simulation.isQuorate() : plan.isQuorate();
+        return new Failure(events, isQuorate, Stream.concat(stuck(plan).stream(), stranded).toList(), lost, simulation.unavailable(),
                 capacity.of(survivors(plan), lost, simulation.demand()), Optional.of(simulation.times()), effects);
     }
 
@@ -161,7 +164,7 @@ public final class SingleFailures {
                 .isEmpty())
                 && Collections.disjoint(equivalents.abandonedNodes(plan), outcome.after().placement().values());
         return new Simulation(footprint, lost, unavailable, effects, capacity.demand(() -> outcome.decision().assignment()),
-                RecoveryTimes.of(outcome, impact), stranded, isShareable);
+                RecoveryTimes.of(outcome, impact), stranded, isShareable, outcome.isQuorate());
     }
 
     private static boolean isStranded(FencingOutcome fencing, FencingPlan plan, Outcome outcome) {

@@ -345,9 +345,14 @@ public final class WhatIf implements Baseline {
         List<Event> all = new ArrayList<>(events);
         List<TimedOut> timeouts = new ArrayList<>();
         Outcome real = follow(before, events, List.of());
+        Optional<QnetdLoss> qnetdLoss = Optional.empty();
         while (true) {
             List<TimedOut> late = InducedTimeouts.in(facts, real, timeouts);
             List<Event> induced = late.isEmpty() ? InducedFailures.in(facts, before, real) : List.of();
+            if (late.isEmpty() && induced.isEmpty() && qnetdLoss.isEmpty()) {
+                qnetdLoss = QnetdLoss.in(facts, before, real);
+                induced = qnetdLoss.<Event>map(loss -> loss.failure(facts)).stream().toList();
+            }
             if (late.isEmpty() && induced.isEmpty()) {
                 break;
             }
@@ -358,8 +363,10 @@ public final class WhatIf implements Baseline {
         if (all.size() == events.size()) {
             return real;
         }
-        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
-                real.loopsEstimated(), real.after(), real.decision(), real.actions(), real.unavailable());
+        List<Warning> warnings = Stream.concat(qnetdLoss.map(QnetdLoss::warning).stream(), real.warnings().stream()).toList();
+        ClusterCondition after = qnetdLoss.isPresent() ? qnetdLoss.get().lasting(real.after()) : real.after();
+        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), warnings, real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
+                real.loopsEstimated(), after, real.decision(), real.actions(), real.unavailable());
     }
 
     /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.

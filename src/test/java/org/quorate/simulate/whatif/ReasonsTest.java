@@ -101,13 +101,14 @@ class ReasonsTest {
                 new Warning.LocksAwaitFencing(NODES, NODES), new Warning.FailuresExpired(NODES),
                 new Warning.StopBlocked(NODES, false), new Warning.NotReconnected(NODES), new Warning.DisabledFenced(NODES),
                 new Warning.ConnectionStuck("remote1", "node1"), new Warning.Replicas(ReplicaRisk.NO_FAILOVER, "db", NODES),
-                new Warning.StartCircle(NODES), new Warning.AddressKept(NODES, NODES));
+                new Warning.StartCircle(NODES), new Warning.QnetdStopped("qdevice", Optional.empty()),
+                new Warning.AddressKept(NODES, NODES));
 
         assertThat(all).extracting(Object::getClass).as("all warnings").isEqualTo(List.of(Warning.class.getPermittedSubclasses()));
         assertThat(all).extracting(Warning::word).containsExactly("unstable-membership", "members-disagree", "fencing-disabled",
                 "nobody-can-fence", "only-one-can-fence", "one-fences-first", "fencing-race", "random-race", "not-reset",
                 "remote-may-reset", "pretended", "starts-before-fencing",
                 "storage-waits", "locks-await-fencing", "failures-expired", "stop-blocked", "not-reconnected", "disabled-fenced",
-                "connection-stuck", "no-failover", "start-circle", "address-kept");
+                "connection-stuck", "no-failover", "start-circle", "qnetd-stopped", "address-kept");
     }
 }

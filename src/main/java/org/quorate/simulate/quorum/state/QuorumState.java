@@ -60,7 +60,7 @@ public final class QuorumState {
         reported = membership.flatMap(ReportedMembership::hasQuorum);
         QuorumOutlook allUp = QuorumOutlook.of(facts);
         tally = Tally.best(allUp.without(Set.copyOf(absent), reported).running());
-        outlook = allUp.without(down, reported);
+        outlook = live.map(known -> allUp.placedAs(known.start())).orElse(allUp).without(down, reported);
         tolerated = QuorumTable.toleratedWithSbd(facts, outlook);
     }
 

@@ -1,8 +1,10 @@
 package org.quorate.simulate.whatif.membership;
 
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Links;
@@ -42,10 +44,19 @@ public final class MembershipStage {
     public Membership among(BitSet up, Failures failures) {
         ClusterCondition before = failures.condition();
         Links.Partitions groups = members.partitions(up, failures.outage(), members.groups(before.split()));
-        boolean isQnetdStopped = before.placement().isEmpty() && members.runsOwnQnetd();
-        BitSet toQnetd = isQnetdStopped ? new BitSet() : members.toQnetd(up, failures.outage());
+        Optional<Map<String, String>> placement = members.runsOwnQnetd() ? Optional.of(serving(failures)) : Optional.empty();
+        boolean isQnetdStopped = placement.filter(Map::isEmpty).isPresent();
+        BitSet toQnetd = isQnetdStopped ? new BitSet() : members.toQnetd(up, failures.outage(), placement);
         Counted votes = count(before.votes(), groups.partitions(), toQnetd, failures.left());
         return new Membership(up, groups.partitions(), groups.stable(), votes.state(), votes.partitions());
+    }
+
+    /// Returns the node of each instance that still works at the instant of the failures.
+    private static Map<String, String> serving(Failures failures) {
+        Map<String, String> placement = new HashMap<>(failures.condition().placement());
+        placement.keySet().removeAll(failures.crashed());
+        placement.keySet().removeAll(failures.condition().silent());
+        return placement;
     }
 
     private Counted count(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {

@@ -17,6 +17,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.whatif.membership.HostedQnetd;
 import org.quorate.simulate.whatif.state.PathEffects;
 
 /// Tells without a placement whether an outage may cut a path of a service. If not, a sweep can use its shortcuts.
@@ -48,7 +49,7 @@ public final class PathWatch {
                 new FailureIndex<>(facts.faultTree(), routes(users), PathWatch::isCut))));
         Stream<Endpoint> servers = reach.users().stream().flatMap(user -> user.example().stream()).flatMap(flow -> farEnds(flow).stream());
         needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(facts.endpoints()::of))
-                .anyMatch(end -> end.resource().isPresent());
+                .anyMatch(end -> end.resource().isPresent()) || HostedQnetd.of(facts).exists();
     }
 
     /// Clients reach a VM at its own ports, which can name a switch.
@@ -86,7 +87,7 @@ public final class PathWatch {
                 .anyMatch(cut -> !abandoned.contains(cut.nodes().getFirst().name()));
     }
 
-    /// Whether a route ends at a resource of this cluster, so that it is known only with a placement.
+    /// Whether a route ends at a resource of this cluster or at a qnetd host in it, so that it is known only with a placement.
     public boolean needsPlacement() {
         return needsPlacement;
     }

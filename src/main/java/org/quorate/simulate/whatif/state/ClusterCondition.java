@@ -84,6 +84,13 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
                 former, replication, unreachable, paths);
     }
 
+    public ClusterCondition withoutFailureOf(Part part) {
+        Set<Part> others = new LinkedHashSet<>(failed);
+        others.remove(part);
+        return new ClusterCondition(others, down, standby, maintenance, tickets, split, stuck, up, votes, running, placement, silent, owed,
+                former, replication, unreachable, paths);
+    }
+
     public Outage outage(Facts facts) {
         return facts.faultTree().outage(failed, unreachable);
     }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.state;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.Verdict;
 import org.quorate.simulate.quorum.Reason;
@@ -183,6 +184,12 @@ public sealed interface Warning {
         }
     }
 
+    /// The recovery stops the qnetd host, which depends on the cluster.
+    ///
+    /// @param fenced the node that takes it along; empty: its resource stops
+    record QnetdStopped(String device, Optional<String> fenced) implements Warning {
+    }
+
     /// Storage fencing leaves these nodes running, so their floating IP addresses may stay up.
     record AddressKept(List<String> nodes, List<String> addresses) implements Warning {
 
@@ -223,7 +230,7 @@ public sealed interface Warning {
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
             case NotReconnected _, ConnectionStuck _, DisabledFenced _ -> Danger.DISCONNECTED;
-            case StartCircle _ -> Danger.HANG;
+            case StartCircle _, QnetdStopped _ -> Danger.HANG;
             case UnstableMembership _, Disagreement _, FencingRace _, AddressKept _, RemoteMayReset _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
         };
@@ -253,6 +260,7 @@ public sealed interface Warning {
             case ConnectionStuck _ -> "connection-stuck";
             case DisabledFenced _ -> "disabled-fenced";
             case StartCircle _ -> "start-circle";
+            case QnetdStopped _ -> "qnetd-stopped";
             case FailuresExpired _ -> "failures-expired";
         };
     }
@@ -324,6 +332,9 @@ public sealed interface Warning {
             case StartCircle(List<String> names) ->
                     "%s cannot start: the cluster provides the VM or storage for that only after this start."
                             .formatted(Names.listed(names, Prose.MOST));
+            case QnetdStopped(String device, Optional<String> fenced) -> "%s the qnetd host, so the cluster loses the vote of %s."
+                    .formatted(fenced.map("The cluster fences %s. That also stops"::formatted).orElse(
+                            "The cluster stops the VM or address of"), device);
             case NotReconnected(List<String> remotes) ->
                     ("Pacemaker has given up connecting to %s. Run pcs resource cleanup %s. "
                             + "With reconnect_interval, a remote node returns by itself.")
