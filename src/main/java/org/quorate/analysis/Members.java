@@ -31,7 +31,8 @@ public final class Members {
                 links[a][b] = facts.flows().membership(nodes.get(a), nodes.get(b)).stream().map(facts.routes()::of).toArray(Route[]::new);
             }
         }
-        toQnetd = nodes.stream().flatMap(node -> facts.flows().quorumDevice(node).stream()).map(flow -> new CachedRoute(facts, flow)).toList();
+        toQnetd = nodes.stream().flatMap(node -> facts.flows().quorumDevice(node).stream())
+                .map(flow -> new CachedRoute(facts, flow)).toList();
     }
 
     private int[] life(Node node) {

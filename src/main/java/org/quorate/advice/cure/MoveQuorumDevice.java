@@ -31,7 +31,8 @@ final class MoveQuorumDevice implements Cure {
         return trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.fits(trouble) && !isVmOnFailedHost(trouble))
                 .filter(device -> trouble.facts().endpoints().place(device).isPresent())
-                .filter(device -> !trouble.outage().works(device.id()) && !trouble.outage().failed().contains(Part.of(device.id())))
+                .filter(device -> !trouble.outage().works(device.id()) || trouble.facts().members().runsOwnQnetd())
+                .filter(device -> !trouble.outage().failed().contains(Part.of(device.id())))
                 .flatMap(device -> moves(device, trouble).stream()
                         .map(edit -> new Candidate(edit, Optional.of(device.id()), Effort.MACHINE)))
                 .map(candidate -> candidate.needing(AddQuorumDevice.INDEPENDENT)).toList();
@@ -52,16 +53,24 @@ final class MoveQuorumDevice implements Cure {
         List<Edit> moves = new ArrayList<>();
         List<Destination> targets = AddQuorumDevice.independentPlaces(trouble);
         targets.stream().filter(target -> isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
-        Endpoints endpoints = trouble.facts().endpoints();
-        Optional<ElementId> host = endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
-        trouble.topology().find(host, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
-            EditSequence edits = new EditSequence(trouble);
-            Host added = edits.addHost(NEW_HOST, old);
-            edits.apply(onNewHost("", List.of(), device, added.name(), added.id()));
-            moves.add(edits.edit("Run %s on a new qnetd host".formatted(device.name())));
-        });
+        trouble.topology().find(presentHost(device, trouble.facts()), Host.class).filter(old -> trouble.works(old.place())).ifPresent(
+                old -> {
+                    EditSequence edits = new EditSequence(trouble);
+                    Host added = edits.addHost(NEW_HOST, old);
+                    edits.apply(onNewHost("", List.of(), device, added.name(), added.id()));
+                    moves.add(edits.edit("Run %s on a new qnetd host".formatted(device.name())));
+                });
         targets.stream().filter(target -> !isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
         return moves;
+    }
+
+    /// The host of any cluster node stands for that of a managed VM or floating IP address.
+    private static Optional<ElementId> presentHost(QuorumDevice device, Facts facts) {
+        Endpoints endpoints = facts.endpoints();
+        if (facts.members().runsOwnQnetd()) {
+            return facts.nodes().clusterNodes().stream().flatMap(node -> endpoints.of(node).host().stream()).findFirst();
+        }
+        return endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
     }
 
     private static boolean isDrawn(Destination target, Trouble trouble) {

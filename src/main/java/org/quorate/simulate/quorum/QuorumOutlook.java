@@ -51,7 +51,8 @@ public final class QuorumOutlook {
 
     /// The same with the resources on other nodes than after a fresh start. That matters if one of them provides the qnetd host.
     public QuorumOutlook placedAs(Startup state) {
-        return facts.members().runsOwnQnetd() ? new QuorumOutlook(facts, running, down, new Lazy<>(() -> NodeLosses.of(facts, state))) : this;
+        return facts.members().runsOwnQnetd()
+                ? new QuorumOutlook(facts, running, down, new Lazy<>(() -> NodeLosses.of(facts, state))) : this;
     }
 
     /// The cluster nodes that are up.

@@ -27,8 +27,8 @@ import org.quorate.simulate.whatif.state.Warning;
 
 /// The loss of a quorum device that a planned recovery causes, because it fences the qnetd host, or stops its VM or address.
 ///
-/// @param fenced the node that takes the qnetd host with it; empty: a resource stops
-record QnetdLoss(QuorumDevice device, Optional<Node> fenced) {
+/// @param fenced the fencing that takes the qnetd host with it; empty: a resource stops
+record QnetdLoss(QuorumDevice device, Optional<FencingOutcome> fenced) {
 
     private static final Set<Turn> UNINTERRUPTED = Set.of(Turn.KEPT, Turn.PROMOTED, Turn.DEMOTED, Turn.MIGRATED);
 
@@ -46,11 +46,11 @@ record QnetdLoss(QuorumDevice device, Optional<Node> fenced) {
             return Optional.empty();
         }
         boolean isNeeded = !before.votes().next(Partitioning.of(Partition.of(remaining, false))).isQuorate();
-        for (Node node : poweredOff(facts, planned)) {
+        for (FencingOutcome fencing : planned.fenced()) {
             Set<Part> failed = new LinkedHashSet<>(after.failed());
-            failed.add(NodeLosses.part(facts, node));
+            poweredOff(facts, fencing).ifPresent(failed::add);
             if (isNeeded && !isReached(facts, remaining, facts.faultTree().outage(failed, after.unreachable()), before.placement())) {
-                return Optional.of(new QnetdLoss(device.get(), Optional.of(node)));
+                return Optional.of(new QnetdLoss(device.get(), Optional.of(fencing)));
             }
         }
         Map<String, String> serving = new HashMap<>(after.placement());
@@ -68,15 +68,20 @@ record QnetdLoss(QuorumDevice device, Optional<Node> fenced) {
     }
 
     /// A guest node is fenced by a stop of its resource, and storage fencing leaves a node running.
-    private static List<Node> poweredOff(Facts facts, Outcome planned) {
-        return planned.fenced().stream().filter(each -> each.possible() && !facts.fencing().cutOnlyStorage(each.devices()))
-                .map(FencingOutcome::node).flatMap(name -> facts.nodes().find(name).stream())
-                .filter(node -> node.kind() != Node.Kind.GUEST).toList();
+    private static Optional<Part> poweredOff(Facts facts, FencingOutcome fencing) {
+        boolean isEffective = fencing.possible() && !facts.fencing().cutOnlyStorage(fencing.devices());
+        return facts.nodes().find(fencing.node()).filter(node -> isEffective && node.kind() != Node.Kind.GUEST)
+                .map(node -> NodeLosses.part(facts, node));
+    }
+
+    /// Returns the state from which the prediction is repeated.
+    ClusterCondition start(ClusterCondition before) {
+        return fenced.map(fencing -> before.withFenced(fencing.node())).orElse(before);
     }
 
     /// Returns the failure with which the prediction is repeated.
-    Event.Fail failure(Facts facts) {
-        return new Event.Fail(fenced.map(node -> NodeLosses.part(facts, node)).orElse(Part.of(device.id())));
+    Event failure(Facts facts) {
+        return new Event.Fail(fenced.flatMap(fencing -> poweredOff(facts, fencing)).orElse(Part.of(device.id())));
     }
 
     /// A fenced node stays down. A stopped qnetd host needs no repair, because the placement tells when it runs again.
@@ -85,6 +90,6 @@ record QnetdLoss(QuorumDevice device, Optional<Node> fenced) {
     }
 
     Warning warning() {
-        return new Warning.QnetdStopped(device.name(), fenced.map(Node::name));
+        return new Warning.QnetdStopped(device.name(), fenced.map(FencingOutcome::node));
     }
 }

@@ -351,22 +351,23 @@ public final class WhatIf implements Baseline {
             List<Event> induced = late.isEmpty() ? InducedFailures.in(facts, before, real) : List.of();
             if (late.isEmpty() && induced.isEmpty() && qnetdLoss.isEmpty()) {
                 qnetdLoss = QnetdLoss.in(facts, before, real);
-                induced = qnetdLoss.<Event>map(loss -> loss.failure(facts)).stream().toList();
+                induced = qnetdLoss.map(loss -> loss.failure(facts)).stream().toList();
             }
             if (late.isEmpty() && induced.isEmpty()) {
                 break;
             }
             timeouts.addAll(late);
             all.addAll(induced);
-            real = follow(before, List.copyOf(all), List.copyOf(timeouts));
+            real = follow(qnetdLoss.map(loss -> loss.start(before)).orElse(before), List.copyOf(all), List.copyOf(timeouts));
         }
         if (all.size() == events.size()) {
             return real;
         }
         List<Warning> warnings = Stream.concat(qnetdLoss.map(QnetdLoss::warning).stream(), real.warnings().stream()).toList();
         ClusterCondition after = qnetdLoss.isPresent() ? qnetdLoss.get().lasting(real.after()) : real.after();
-        return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), warnings, real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
-                real.loopsEstimated(), after, real.decision(), real.actions(), real.unavailable());
+        List<FencingOutcome> fenced = Stream.concat(qnetdLoss.flatMap(QnetdLoss::fenced).stream(), real.fenced().stream()).toList();
+        return new Outcome(events, real.dead(), real.partitions(), fenced, real.fates(), warnings, real.timeline(), real.downtimes(),
+                real.isTimePartial(), real.engine(), real.loopsEstimated(), after, real.decision(), real.actions(), real.unavailable());
     }
 
     /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.

@@ -102,8 +102,18 @@ class QnetdLossTest {
         Outcome split = play.then("split:n1/n2");
 
         assertThat(split.isQuorate()).isFalse();
+        assertThat(Play.fenced(split)).isEqualTo("n2 by n1 fence-n2");
+        assertThat(split.after().stuck()).isEmpty();
         assertThat(split.warnings()).contains(new Warning.QnetdStopped("q", Optional.of("n2")));
         assertThat(play.then("join", "return:n2").after().placement()).containsKey("web");
+    }
+
+    @Test
+    void aFailedStopGetsItsHostFenced() throws UnusableFileException {
+        Outcome outcome = Play.on(Kind.OPAQUE_BY_PLACE.design()).then("stop-fails:carrier");
+
+        assertThat(outcome.isQuorate()).isFalse();
+        assertThat(Play.fenced(outcome)).isEqualTo("n2 by n1 fence-n2");
     }
 
     @Test

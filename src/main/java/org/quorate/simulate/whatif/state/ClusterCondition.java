@@ -84,6 +84,16 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
                 former, replication, unreachable, paths);
     }
 
+    /// Returns the state in which a node is known to be off, and nothing has been recovered yet.
+    public ClusterCondition withFenced(String node) {
+        Set<String> off = new LinkedHashSet<>(down);
+        if (up.contains(node)) {
+            off.add(node);
+        }
+        return new ClusterCondition(failed, off, standby, maintenance, tickets, split, stuck, up, votes, running.without(List.of(node)),
+                placement, silent, owed, former, replication, unreachable, paths);
+    }
+
     public ClusterCondition withoutFailureOf(Part part) {
         Set<Part> others = new LinkedHashSet<>(failed);
         others.remove(part);
