@@ -76,10 +76,10 @@ public final class AgentBehaviour {
         return assets(Verb.OWNS, kind);
     }
 
-    /// The objects that it makes available on its node. They include the addresses and targets that it owns.
+    /// The objects that it makes available on its node. They include the addresses, targets and paths that it owns.
     public Stream<String> provided(Asset kind) {
-        return Stream.concat(assets(Verb.PROVIDES, kind), kind == Asset.ADDRESS || kind == Asset.TARGET ? owned(kind) : Stream.empty())
-                .distinct();
+        boolean isImplied = kind == Asset.ADDRESS || kind == Asset.TARGET || kind == Asset.PATH;
+        return Stream.concat(assets(Verb.PROVIDES, kind), isImplied ? owned(kind) : Stream.empty()).distinct();
     }
 
     /// The objects that must be available on its node.

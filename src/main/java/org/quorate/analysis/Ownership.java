@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Asset;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 
 /// An object that only one resource may have, with the resources that claim it.
 ///
@@ -41,8 +43,16 @@ public record Ownership(Asset kind, String name, List<Primitive> owners) {
                 .filter(name -> kinds.contains(Asset.SERVICE) && UNIT_STANDARDS.contains(name.standard()))
                 .map(name -> new Claim(Asset.SERVICE, name.type().replaceFirst("\\.service$", "")));
         Stream<Claim> described = kinds.stream()
-                .flatMap(kind -> agent.owned(kind).map(name -> new Claim(kind, kind == Asset.ADDRESS ? Addresses.plain(name) : name)));
+                .flatMap(kind -> agent.owned(kind).map(name -> new Claim(kind, plain(kind, name))));
         return Stream.concat(unit, described).filter(claim -> !isContained || isClusterWide(claim.kind())).distinct();
+    }
+
+    private static String plain(Asset kind, String name) {
+        return switch (kind) {
+            case ADDRESS -> Addresses.plain(name);
+            case PATH -> name.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+            default -> name;
+        };
     }
 
     /// Whether two owners conflict even on different nodes.
@@ -55,6 +65,20 @@ public record Ownership(Asset kind, String name, List<Primitive> owners) {
         return owners.stream().skip(1).filter(other -> isClusterWide(kind)
                 || (!Collections.disjoint(facts.locations().allowed(owners.getFirst()), facts.locations().allowed(other))
                         && collide(facts, owners.getFirst(), other)));
+    }
+
+    /// Returns the same object without the leading owners that conflict with no other. Empty: there is no conflict.
+    public Optional<Ownership> contested(Facts facts) {
+        List<Set<Node>> eligible = owners.size() < 2 ? List.of()
+                : owners.stream().map(each -> Set.copyOf(facts.locations().allowed(each))).toList();
+        for (int i = 0; i < eligible.size(); i++) {
+            for (int j = i + 1; j < eligible.size(); j++) {
+                if (!Collections.disjoint(eligible.get(i), eligible.get(j)) && collide(facts, owners.get(i), owners.get(j))) {
+                    return Optional.of(new Ownership(kind, name, owners.subList(i, owners.size())));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Whether two owners conflict if they have an eligible node in common.
@@ -71,8 +95,27 @@ public record Ownership(Asset kind, String name, List<Primitive> owners) {
                     !Collections.disjoint(facts.agent(one).provided(Asset.PATH).toList(), facts.agent(other).provided(Asset.PATH).toList())
                             || (!whole.equals(otherWhole) && !facts.colocations().areTied(one.name(), other.name()));
             case PORT -> mayMeet;
+            // one device at one path is a conflict about the device
+            case PATH -> canShareNode(facts, one, other)
+                    && Collections.disjoint(facts.agent(one).owned(Asset.DEVICE).toList(), facts.agent(other).owned(Asset.DEVICE).toList());
             // a probe for the one finds the other
             default -> true;
         };
+    }
+
+    /// Whether no colocation separates two resources, and they are not meant for different guest nodes.
+    private static boolean canShareNode(Facts facts, Primitive one, Primitive other) {
+        Resource whole = facts.resources().outermost(one);
+        Resource otherWhole = facts.resources().outermost(other);
+        Optional<Remote> guest = facts.guests().of(whole.name());
+        Optional<Remote> otherGuest = facts.guests().of(otherWhole.name());
+        boolean areInTwoGuests = guest.isPresent() && otherGuest.isPresent() && !guest.equals(otherGuest);
+        boolean repel = facts.colocations().bonds(whole).stream().anyMatch(bond -> !bond.together() && bond.with().equals(otherWhole));
+        List<Node> places = facts.colocations().places(whole, facts.locations());
+        List<Node> otherPlaces = facts.colocations().places(otherWhole, facts.locations());
+        // The callers compare their own location constraints.
+        boolean followApart = Collections.disjoint(places, otherPlaces)
+                && !Collections.disjoint(facts.locations().allowed(whole), facts.locations().allowed(otherWhole));
+        return !areInTwoGuests && !repel && !followApart;
     }
 }

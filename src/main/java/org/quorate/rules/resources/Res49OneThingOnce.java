@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Ownership;
 import org.quorate.analysis.VolumeWriters;
@@ -61,13 +62,18 @@ final class Res49OneThingOnce extends BuiltInRule {
     }
 
     private static Stream<Problem> twoOwners(Facts facts, Set<String> reported) {
-        return Ownership.of(facts, kind -> !Ownership.isClusterWide(kind)).flatMap(owned -> {
-            Primitive first = owned.owners().getFirst();
-            return owned.rivals(facts).filter(_ -> !reported.contains(owned.name())).limit(1).map(other -> Problem
-                    .of("%s and %s both use %s.".formatted(first.name(), other.name(), owned.kind().named(owned.name())), other.id(),
-                            first.id())
-                    .because("The resources conflict: one can stop, hide or damage the service of the other.")
-                    .atValue(owned.name()));
-        });
+        return Ownership.of(facts, kind -> !Ownership.isClusterWide(kind)).filter(owned -> !reported.contains(owned.name()))
+                .flatMap(owned -> owned.contested(facts).stream()).map(owned -> twoOwners(owned, owned.rivals(facts).findFirst()
+                        .orElseThrow()));
+    }
+
+    private static Problem twoOwners(Ownership owned, Primitive other) {
+        Primitive first = owned.owners().getFirst();
+        Problem problem = Problem.of("%s and %s both use %s.".formatted(first.name(), other.name(), owned.kind().named(owned.name())),
+                other.id(), first.id()).atValue(owned.name());
+        return owned.kind() == Asset.PATH
+                ? problem.withCase("mount-point").because(
+                        "On one node, the second start mounts nothing, so its service uses the wrong volume.")
+                : problem.because("The resources conflict: one can stop, hide or damage the service of the other.");
     }
 }

@@ -47,6 +47,37 @@ class Res49OneThingOnceTest {
     }
 
     @Test
+    void twoFileSystemsWithOneDirectory() {
+        RuleVerdict.of(rule, twoMounts()).finds(on("b", "a").ofCase("mount-point").stating("/srv/data"));
+        RuleVerdict.of(rule, twoMounts().clone("all", "a")).finds(on("b", "a").ofCase("mount-point"));
+        RuleVerdict.of(rule, twoMounts().colocation("a", "b", "-50")).finds(on("b", "a").ofCase("mount-point"));
+        RuleVerdict.of(rule, twoMounts().param("b", "directory", "/srv/other")).findsNothing();
+    }
+
+    @Test
+    void oneDirectoryOnDifferentNodes() {
+        RuleVerdict.of(rule, twoMounts().confine("a", "node1").confine("b", "node2")).findsNothing();
+        RuleVerdict.of(rule, twoMounts().colocation("a", "b", "-INFINITY")).findsNothing();
+        RuleVerdict.of(rule, twoMounts().clone("all", "a").colocation("all", "b", "-INFINITY")).findsNothing();
+        RuleVerdict.of(rule, twoMounts().confine("a", "node1").resource("c").confine("c", "node2").colocation("b", "c", "INFINITY"))
+                .findsNothing();
+        RuleVerdict.of(rule, twoMounts().guest("vm1", "guest1").guest("vm2", "guest2").location("a", "guest1", "INFINITY")
+                .location("b", "guest2", "INFINITY")).findsNothing();
+    }
+
+    @Test
+    void aConflictThatSparesTheFirstOwner() {
+        Designs three = twoMounts().resource("c", "ocf:heartbeat:Filesystem").param("c", "directory", "/srv/data");
+        RuleVerdict.of(rule, three.confine("a", "node1").confine("b", "node2").confine("c", "node2"))
+                .finds(on("c", "b").ofCase("mount-point"));
+    }
+
+    private static Designs twoMounts() {
+        return two("ocf:heartbeat:Filesystem").param("a", "device", "192.0.2.9:/photos").param("a", "directory", "/srv/data")
+                .param("b", "device", "/dev/sdb").param("b", "directory", "/srv/data/");
+    }
+
+    @Test
     void aSharedVolumeMountedOnTwoNodesIsAnError() {
         RuleVerdict.of(rule, CabledDesigns.design("mounted-twice")).finds(on("resource.data2", "resource.data").as(Severity.ERROR));
         RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", "data, directory: /srv/copy", "data-part1, directory: /srv/copy"))
