@@ -82,6 +82,7 @@ public final class ResourceRules {
                 new Res69MountSurvivesItsUser(),
                 new Res70OperationsFinishInTime(),
                 new Res71OperationsUsuallyFinishInTime(),
-                new Res72NodesAreHealthy());
+                new Res72NodesAreHealthy(),
+                new Res73VmsNeedHypervisors());
     }
 }

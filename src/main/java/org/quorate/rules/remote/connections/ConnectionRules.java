@@ -20,6 +20,7 @@ public final class ConnectionRules {
                 new Rem29NotARemoteInsideAVm(),
                 new Rem31ConnectionNotPinned(),
                 new Rem33ReconnectAfterRecovery(),
-                new Rem34DisabledRemoteIsFenced());
+                new Rem34DisabledRemoteIsFenced(),
+                new Rem35EntryHasItsNode());
     }
 }
