@@ -65,6 +65,12 @@ final class ConfirmationLaw {
         claims.put("RES-41", problem -> staysBehind(problem, true));
         claims.put("RES-55", problem -> !problem.caseId().equals(Optional.of("low-score")) || staysBehind(problem, false));
         claims.put("RES-37", this::stayTogether);
+        claims.put("RES-10", this::oneStopsAfterALoss);
+        claims.put("RES-22", problem -> resources(problem).stream().noneMatch(each -> cluster().runsInFull(cluster().start(), each)));
+        claims.put("RES-35", problem -> problem.caseId().equals(Optional.of("critical")) ? movesOthers(problem) : blocksOthers(problem));
+        claims.put("RES-64", this::stopsWithItsUser);
+        claims.put("DOM-11", this::stopsAfterDomainLoss);
+        claims.put("FEN-18", this::runsOnlyOnItsTarget);
         claims.put("CAP-01", this::stopsForLackOfCapacity);
         claims.put("CAP-03", this::onlyCapacityExcludes);
         claims.put("CAP-04", this::onlyCapacityExcludes);
@@ -167,11 +173,7 @@ final class ConfirmationLaw {
         if (before.isEmpty() || !cluster().runs(follower) || !before.containsAll(cluster().nodes(cluster().start(), follower))) {
             return true;
         }
-        List<Event> refusals = new ArrayList<>();
-        for (Primitive part : facts.resources().primitives(primary).toList()) {
-            before.forEach(node -> refusals.add(new Event.StartFails(part.name(), node)));
-        }
-        ClusterCondition moved = cluster().after(cluster().start(), refusals).after();
+        ClusterCondition moved = cluster().after(cluster().start(), refusals(primary, before)).after();
         Set<String> after = nodes(moved, primary, isPromotion);
         return !after.isEmpty() && !after.containsAll(cluster().nodes(moved, follower));
     }
@@ -191,6 +193,63 @@ final class ConfirmationLaw {
             }
         }
         return false;
+    }
+
+    /// The law's designs require the loss of one node.
+    private boolean oneStopsAfterALoss(Problem problem) {
+        List<Resource> apart = mentioned(problem);
+        return facts.nodes().all().stream().map(node -> cluster().standby(cluster().start(), List.of(node.name()), true))
+                .anyMatch(after -> !apart.stream().allMatch(each -> cluster().runsInFull(after, each)));
+    }
+
+    /// The monitoring resource fails on its node, and the services leave that node.
+    private boolean movesOthers(Problem problem) {
+        Resource watcher = resource(problem);
+        Set<String> before = cluster().nodes(cluster().start(), watcher);
+        ClusterCondition after = cluster().after(cluster().start(), refusals(watcher, before)).after();
+        return mentioned(problem).stream().filter(each -> !each.equals(watcher))
+                .allMatch(each -> Collections.disjoint(before, nodes(after, each, each instanceof Clone clone && clone.isPromotable())));
+    }
+
+    private boolean blocksOthers(Problem problem) {
+        return noneStartsWithout(resource(problem), mentioned(problem));
+    }
+
+    private boolean stopsWithItsUser(Problem problem) {
+        List<Resource> named = mentioned(problem);
+        return noneStartsWithout(named.get(problem.message().startsWith("If ") ? 0 : 1), named);
+    }
+
+    private boolean noneStartsWithout(Resource failed, List<Resource> resources) {
+        ClusterCondition without = cluster().after(cluster().start(), List.of(new Event.Fail(Part.of(failed.id())))).after();
+        ClusterCondition restarted = cluster().after(without, List.of(new Event.ColdStart(Optional.empty()))).after();
+        return resources.stream().noneMatch(each -> cluster().runsInFull(restarted, each));
+    }
+
+    /// Without a placement strategy, the finding is about overloaded nodes.
+    private boolean stopsAfterDomainLoss(Problem problem) {
+        if (!facts.capacity().isHeeded() || !facts.capacity().isByUtilization()) {
+            return true;
+        }
+        Outcome outcome = cluster().after(cluster().start(), List.of(new Event.Fail(Part.of(problem.subjects().getFirst()))));
+        return resources(problem).stream().noneMatch(each -> cluster().runsInFull(outcome.after(), each));
+    }
+
+    private boolean runsOnlyOnItsTarget(Problem problem) {
+        Resource device = resource(problem);
+        Node target = facts.nodes().find(nodesAfter(problem, "its own target,").getFirst()).orElseThrow();
+        Outcome lost = cluster().after(cluster().start(), List.of(new Event.Fail(Part.of(target.element()))));
+        return lost.fenced().stream()
+                .noneMatch(each -> each.node().equals(target.name()) && each.possible() && each.devices().contains(device.name()))
+                && facts.nodes().clusterNodes().stream().noneMatch(node -> !node.equals(target) && cluster().canRun(device, node.name()));
+    }
+
+    private List<Event> refusals(Resource resource, Set<String> nodes) {
+        List<Event> refusals = new ArrayList<>();
+        for (Primitive part : facts.resources().primitives(resource).toList()) {
+            nodes.forEach(node -> refusals.add(new Event.StartFails(part.name(), node)));
+        }
+        return refusals;
     }
 
     /// Without a placement strategy, the finding is about overloaded nodes, and nothing stops.

@@ -28,12 +28,14 @@ class ConfirmationLawTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             hold("placements " + seed, RandomPlacements.of(seed));
             hold("cluster " + seed, cluster(seed));
+            hold("extended placements " + seed, RandomPlacements.extended(seed));
             if (seed % 4 == 0) {
                 hold("machine room " + seed, RandomMachineRoom.of(seed));
             }
         }
         assertThat(violations).isEmpty();
-        assertThat(confirmed).contains("RES-42", "RES-28", "RES-41", "RES-37", "CAP-01", "CAP-03", "CAP-06", "NOD-08", "REM-22");
+        assertThat(confirmed).contains("RES-42", "RES-28", "RES-41", "RES-37", "CAP-01", "CAP-03", "CAP-06", "NOD-08", "REM-22",
+                "RES-10", "RES-22", "RES-35", "RES-64", "DOM-11", "FEN-18");
     }
 
     /// These seeds need trials that the first ones do not.

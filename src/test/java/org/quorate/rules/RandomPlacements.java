@@ -34,6 +34,56 @@ final class RandomPlacements {
         return generator.designs.design();
     }
 
+    /// Returns the same design with a monitoring resource, ordering constraints, racks and a constrained fence device.
+    static Design extended(long seed) {
+        RandomPlacements generator = new RandomPlacements(seed);
+        generator.nodes();
+        generator.resources();
+        generator.constraints();
+        generator.watcher();
+        generator.orders();
+        generator.racks();
+        generator.fenceDevice();
+        return generator.designs.design();
+    }
+
+    private void watcher() {
+        designs.resource("watcher", "ocf:heartbeat:MailTo");
+        String service = resources.get(random.nextInt(resources.size()));
+        switch (random.nextInt(5)) {
+            case 0 -> designs.colocation(service, "watcher", "INFINITY");
+            case 1 -> designs.order("watcher", service);
+            case 2 -> designs.resource("app").group("watched", "app", "watcher").location("watched", "node1", any("50", "-INFINITY"));
+            default -> colocate("watcher", service);
+        }
+    }
+
+    private void orders() {
+        for (int index = 1; index < resources.size(); index++) {
+            if (oneIn(2)) {
+                designs.order(resources.get(index), resources.get(random.nextInt(index)));
+            }
+        }
+    }
+
+    /// With utilization, three small nodes keep the majority outside rack A.
+    private void racks() {
+        designs.rack("A").place("host1", "A").place("host2", "A");
+        for (int number = 1; hasUtilization && number <= 3; number++) {
+            String node = "small" + number;
+            designs.node(node).capacity(node, "cpu", any("0", "1")).fenceAt("fence-" + node, "fence_ipmilan", node);
+        }
+    }
+
+    private void fenceDevice() {
+        switch (random.nextInt(4)) {
+            case 0 -> designs.confine("fence-node1", "node1");
+            case 1 -> designs.location("fence-node1", "node2", any("-INFINITY", "-50"));
+            default -> {
+            }
+        }
+    }
+
     private void nodes() {
         int count = random.nextInt(2, 5);
         designs.hosts(count).resourceDefault("resource-stickiness", any("0", "100", "100"))

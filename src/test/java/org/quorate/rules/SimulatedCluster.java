@@ -59,6 +59,12 @@ final class SimulatedCluster {
         return !nodes(start(), resource).isEmpty();
     }
 
+    /// Whether each primitive of a resource runs somewhere.
+    boolean runsInFull(ClusterCondition condition, Resource resource) {
+        return !nodes(condition, resource).isEmpty()
+                && facts.resources().primitives(resource).allMatch(part -> !nodes(condition, part).isEmpty());
+    }
+
     boolean isInService(String node) {
         NodeState state = start().running().node(node);
         return state.online() && !state.standby() && !state.maintenance();

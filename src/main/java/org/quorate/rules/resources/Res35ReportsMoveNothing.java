@@ -23,6 +23,7 @@ import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Names;
 
 /// What only reports has a say in where services run, unless it is told to have none.
@@ -37,9 +38,10 @@ final class Res35ReportsMoveNothing extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         boolean mendable = facts.version().supports(OptionHistory.Kind.META, CRITICAL, "false");
-        return Stream.of(facts.topology().all(Group.class).flatMap(group -> inGroup(facts, group)),
+        PlacementTrials trials = PlacementTrials.of(facts);
+        return Stream.of(facts.topology().all(Group.class).flatMap(group -> inGroup(facts, trials, group)),
                 facts.colocations().all().stream().filter(each -> each.weight() >= Score.LIMIT && each.nodeAttribute().isEmpty())
-                        .flatMap(each -> colocated(facts, each).stream()),
+                        .flatMap(each -> colocated(facts, trials, each).stream()),
                 facts.startOrder().orders().stream().flatMap(each -> ordered(facts, each).stream())).flatMap(found -> found)
                 .map(found -> mendable ? found.mend().map(found.problem()::fix).orElse(found.problem()) : found.problem());
     }
@@ -53,13 +55,15 @@ final class Res35ReportsMoveNothing extends BuiltInRule {
         return !parts.isEmpty() && parts.stream().allMatch(one -> facts.agent(one).is(AgentTrait.WATCHER));
     }
 
-    private static Stream<Found> inGroup(Facts facts, Group group) {
+    private static Stream<Found> inGroup(Facts facts, PlacementTrials trials, Group group) {
         List<Primitive> members = facts.resources().primitives(group).toList();
         return members.stream().filter(one -> facts.agent(one).is(AgentTrait.WATCHER)).flatMap(watcher -> {
             List<String> later = names(facts, members.subList(members.indexOf(watcher), members.size()));
             List<String> services = names(facts, members);
             return !later.isEmpty() ? Stream.of(needed(watcher, later, group, Optional.of(moveToEnd(group, watcher))))
-                    : services.isEmpty() || !isCritical(facts, watcher) ? Stream.empty() : Stream.of(followed(watcher, services, group));
+                    : services.isEmpty() || !isCritical(facts, watcher)
+                            || !trials.leavesWith(watcher, group, false).orElse(mayMove(facts, group))
+                            ? Stream.empty() : Stream.of(followed(watcher, services, group));
         });
     }
 
@@ -67,7 +71,7 @@ final class Res35ReportsMoveNothing extends BuiltInRule {
         return members.stream().filter(each -> !facts.agent(each).mayBe(AgentTrait.WATCHER)).map(Primitive::name).toList();
     }
 
-    private static Optional<Found> colocated(Facts facts, ColocationConstraint colocation) {
+    private static Optional<Found> colocated(Facts facts, PlacementTrials trials, ColocationConstraint colocation) {
         Optional<Resource> resource = facts.resources().find(colocation.resource());
         Optional<Resource> with = facts.resources().find(colocation.with());
         if (resource.isEmpty() || with.isEmpty() || isWatcher(facts, resource.get()) == isWatcher(facts, with.get())) {
@@ -83,10 +87,11 @@ final class Res35ReportsMoveNothing extends BuiltInRule {
                                     each.score(), each.nodeAttribute(), each.influence(), each.foreign())))));
         }
         // an instance that is not promoted stands elsewhere, too
-        boolean follows = !(resource.get() instanceof Clone) && (!(facts.resources().outermost(with.get()) instanceof Clone)
-                || colocation.withRole().filter(Actions::isPromoted).isPresent());
+        boolean isPromoted = colocation.withRole().filter(Actions::isPromoted).isPresent();
+        boolean follows = !(resource.get() instanceof Clone) && (!(facts.resources().outermost(with.get()) instanceof Clone) || isPromoted);
         return !follows || colocation.influence().map(CibBoolean::isFalse).orElseGet(() -> !isCritical(facts, resource.get()))
-                ? Optional.empty() : Optional.of(followed(resource.get(), List.of(colocation.with()), colocation));
+                || !trials.leavesWith(resource.get(), with.get(), isPromoted).orElse(mayMove(facts, with.get()))
+                        ? Optional.empty() : Optional.of(followed(resource.get(), List.of(colocation.with()), colocation));
     }
 
     private static Optional<ColocationConstraint> written(Facts facts, ColocationConstraint colocation) {
@@ -116,6 +121,11 @@ final class Res35ReportsMoveNothing extends BuiltInRule {
                 "If the monitoring resource %s fails to start, Pacemaker also moves %s."
                         .formatted(watcher.name(), Names.listed(services, 3)),
                 watcher.id(), binding.id()).withCase("critical"), Optional.of(uncritical(watcher)));
+    }
+
+    /// If the nodes are unknown, any location constraint can leave a service only one of them.
+    private static boolean mayMove(Facts facts, Resource service) {
+        return !facts.nodes().clusterNodes().isEmpty() || facts.locations().of(facts.resources().outermost(service)).isEmpty();
     }
 
     private static boolean isCritical(Facts facts, Resource watcher) {

@@ -157,6 +157,18 @@ public final class PlacementTrials {
         }).orElse(TrialResult.UNKNOWN);
     }
 
+    /// Whether a primary, or its promoted role, leaves the node on which its dependent fails to start.
+    public TrialResult leavesWith(Resource dependent, Resource primary, boolean isPromoted) {
+        TrialCluster running = cluster.get();
+        Set<String> failing = startNodes(dependent);
+        if (failing.isEmpty() || !spendTrial()) {
+            return TrialResult.UNKNOWN;
+        }
+        return running.failing(dependent, failing)
+                .map(after -> TrialResult.of(Collections.disjoint(failing, running.nodes(after, primary, isPromoted))))
+                .orElse(TrialResult.UNKNOWN);
+    }
+
     /// Whether two resources stay on the node that was the last one in service, when the other nodes return.
     public TrialResult stayTogether(Resource one, Resource other) {
         if (startNodes(one).isEmpty() || startNodes(other).isEmpty()) {

@@ -31,6 +31,12 @@ class Res35ReportsMoveNothingTest {
     }
 
     @Test
+    void aServiceWithoutAnotherNodeStays() {
+        RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").group("g", "db", "report").confine("g", "node1")).findsNothing();
+        RuleVerdict.of(rule, services("ocf:heartbeat:MailTo").colocation("report", "db", "INFINITY").confine("db", "node1")).findsNothing();
+    }
+
+    @Test
     void beforeAServiceInAGroup() {
         RuleVerdict.of(rule, services("systemd:postgres_exporter").group("g", "report", "db").meta("report", "critical", "false"))
                 .finds(on("report", "g").ofCase("required").stating("db")).everyFixRemoves();
