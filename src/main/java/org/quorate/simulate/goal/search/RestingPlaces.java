@@ -53,6 +53,8 @@ final class RestingPlaces {
     private final Facts facts;
     private final Loads loads;
     private final StableState start;
+    /// A resource that stops even without an event is not stopped by a move.
+    private final Lazy<Long> runningWithoutMove;
     /// The other eligible nodes of each resource that can be moved.
     private final Map<String, List<Node>> targets = new LinkedHashMap<>();
     private final Map<Event.Move, Lazy<Optional<Arrival>>> arrivals = new ConcurrentHashMap<>();
@@ -63,6 +65,8 @@ final class RestingPlaces {
         this.effects = effects;
         facts = whatIf.facts();
         start = new StableState(List.of(), whatIf.running());
+        runningWithoutMove =
+                new Lazy<>(() -> running(new StableState(List.of(), Predictions.of(whatIf).next(start.condition(), List.of()).after())));
         for (GoalService service : effects.services()) {
             addTargets(service.resource());
             nodes(start.condition(), service.resource()).forEach(node -> vm(node).ifPresent(this::addTargets));
@@ -160,7 +164,8 @@ final class RestingPlaces {
         }
         Resource resource = facts.resources().find(move.resource()).orElseThrow();
         boolean stays = new MovableResource(state.condition(), resource).nodes().contains(move.node());
-        boolean isWhole = running(state) >= running(start) && state.condition().up().containsAll(start.condition().up());
+        boolean keepsOthers = running(state) >= running(start) || running(state) >= runningWithoutMove.get();
+        boolean isWhole = keepsOthers && state.condition().up().containsAll(start.condition().up());
         return stays && isWhole ? Optional.of(new Arrival(state, effects.of(moved))) : Optional.empty();
     }
 

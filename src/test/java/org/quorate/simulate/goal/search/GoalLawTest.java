@@ -20,6 +20,7 @@ import org.quorate.Designs;
 import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.analysis.packets.RandomCabling;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -37,11 +38,11 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.goal.search.EveryFailure.Witness;
-import org.quorate.simulate.schedule.KnownDifferences;
 import org.quorate.simulate.sweep.RandomRacks;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.Warning;
@@ -54,10 +55,6 @@ class GoalLawTest {
     private static final SearchLimits WITH_SHORTCUTS = new SearchLimits(0, Long.MAX_VALUE);
     private static final SearchLimits CUT_SHORT = new SearchLimits(0, 10_000);
     private static final int IDLE_NODES = 20;
-    /// The goals that idle nodes do make met, by seed. Their connections and fence devices count when Pacemaker balances the load.
-    /// That takes a service off a node where it did not work even without a failure: vip leaves n3, or the guest node of nfs leaves n2.
-    /// In seed 7, it keeps the VM of mount from moving while all starts are blocked.
-    private static final String REPAIRED_CABLINGS = "known-failures/idle-nodes";
 
     enum Family {
         ROOM, SHOP, CABLING, RACKS, FLEET;
@@ -153,32 +150,19 @@ class GoalLawTest {
         holdForSeveralLossesAndDuringMaintenance(seed % 2 == 0 ? Family.ROOM : Family.SHOP, seed);
     }
 
+    /// Pacemaker counts the connections and fence devices of idle nodes when it balances the load, so services can start on other nodes.
+    /// Without stickiness, they cannot rest on their former nodes, and the goal is really met. The law then holds with stickiness.
+    /// In cabling 22, vip is unreachable only after a move, during which nfs stops for a reason of its own.
     @ParameterizedTest
-    @CsvSource({"ROOM, 92", "FLEET, 3"})
+    @CsvSource({"ROOM, 92", "FLEET, 3", "CABLING, 7", "CABLING, 22", "CABLING, 37", "CABLING, 62", "CABLING, 72"})
     void idleNodesNeverMakeAMissedGoalMet(Family family, int seed) throws IOException, UnusableFileException {
-        List<String> met = metWithIdleNodes(family.create(seed));
+        Topology topology = family.create(seed);
+        List<String> met = metWithIdleNodes(topology);
 
-        if (family == Family.CABLING) {
-            KnownDifferences known = new KnownDifferences(REPAIRED_CABLINGS);
-            known.add(seed, "met", met);
-            known.verify();
-        } else {
-            assertThat(met).isEmpty();
+        if (!met.isEmpty() && idleNodesChangeTheStart(topology)) {
+            met = metWithIdleNodes(Designs.from(topology).resourceDefault("resource-stickiness", "1").design().topology());
         }
-    }
-
-    @Test
-    void listedSeedsFailAsListed() throws IOException, UnusableFileException {
-        for (int seed : new KnownDifferences(REPAIRED_CABLINGS).seeds().toArray()) {
-            idleNodesNeverMakeAMissedGoalMet(Family.CABLING, seed);
-        }
-    }
-
-    @Test
-    void idleNodesMakeNoGoalOfCabling7MetOnceItsVmIsSticky() throws IOException, UnusableFileException {
-        Topology sticky = Designs.from(Family.CABLING.create(7)).resourceDefault("resource-stickiness", "1").design().topology();
-
-        assertThat(metWithIdleNodes(sticky)).isEmpty();
+        assertThat(met).isEmpty();
     }
 
     @ParameterizedTest
@@ -198,9 +182,12 @@ class GoalLawTest {
         return DesignFile.read(Path.of("samples", name + ".yaml")).design().topology();
     }
 
-    /// Returns the services and kinds of failure whose missed goals are met after idle remote nodes are added.
-    private static List<String> metWithIdleNodes(Topology topology) {
-        List<ServiceGoal> goals = List.of(new ServiceGoal(List.of(), FailureKind.SINGLE, Optional.empty()));
+    private static boolean idleNodesChangeTheStart(Topology topology) {
+        Map<String, String> with = WhatIf.of(Facts.of(withIdleNodes(topology))).running().placement();
+        return !with.entrySet().containsAll(WhatIf.of(Facts.of(topology)).running().placement().entrySet());
+    }
+
+    private static Topology withIdleNodes(Topology topology) {
         List<String> resources = Services.of(Facts.of(topology)).units().stream().map(Services.Unit::resource).map(Resource::name).toList();
         Designs designs = Designs.from(topology);
         for (int number = 1; number <= IDLE_NODES; number++) {
@@ -209,18 +196,37 @@ class GoalLawTest {
                     .fenceAt("fence-" + node, "fence_ipmilan", node);
             resources.forEach(resource -> designs.location(resource, node, "-INFINITY"));
         }
-        Topology larger = designs.design().topology();
+        return designs.design().topology();
+    }
+
+    /// Returns the services and kinds of failure whose missed goals are met after idle remote nodes are added.
+    private static List<String> metWithIdleNodes(Topology topology) {
+        List<ServiceGoal> goals = List.of(new ServiceGoal(List.of(), FailureKind.SINGLE, Optional.empty()));
+        Topology larger = withIdleNodes(topology);
 
         GoalMatrix before = GoalSearch.of(Facts.of(topology)).required(Design.of(topology).withGoals(goals), TODAY);
         GoalMatrix after = GoalSearch.of(Facts.of(larger), WITH_SHORTCUTS).required(Design.of(larger).withGoals(goals), TODAY);
 
         List<String> met = new ArrayList<>();
         for (GoalCell cell : before.cells()) {
-            if (cell.is(GoalVerdict.NOT_MET) && after.cell(cell.service().name(), cell.kind()).orElseThrow().is(GoalVerdict.MET)) {
+            if (cell.is(GoalVerdict.NOT_MET) && after.cell(cell.service().name(), cell.kind()).orElseThrow().is(GoalVerdict.MET)
+                    && !hangsOnlyUntilItsRestart(topology, cell)) {
                 met.add(cell.service().name() + " " + cell.kind());
             }
         }
         return met;
+    }
+
+    /// The start state can have a service in a guest node whose host has no path to its storage. No move leads to that state.
+    private static boolean hangsOnlyUntilItsRestart(Topology topology, GoalCell cell) {
+        if (!cell.misses().stream().map(GoalMiss::trial)
+                .allMatch(trial -> trial.steps().isEmpty() && trial.effect().state() == ServiceEffect.State.HANGS)) {
+            return false;
+        }
+        WhatIf whatIf = WhatIf.of(Facts.of(topology));
+        Outcome restarted = whatIf.next(whatIf.running(), List.of(new Event.Crash(Part.of(cell.service().resource().id()), Optional
+                .empty())));
+        return !down(whatIf, restarted).contains(cell.service().name());
     }
 
     private static void compare(Topology topology, List<FailureKind> kinds, boolean duringMaintenance) {
