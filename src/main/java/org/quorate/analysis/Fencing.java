@@ -183,13 +183,6 @@ public final class Fencing {
         return !names.isEmpty() && names.stream().allMatch(name -> device(name).filter(device -> device.agent() == FenceAgent.PRETENCE).isPresent());
     }
 
-    /// Whether some devices leave their target running, and only cut it off from storage.
-    public boolean cutOnlyStorage(List<String> names) {
-        List<FenceAgent> agents = names.stream().map(name -> device(name).map(FenceDevice::agent).orElse(FenceAgent.WATCHDOG))
-                .filter(agent -> agent != FenceAgent.PRETENCE).distinct().toList();
-        return agents.equals(List.of(FenceAgent.FABRIC));
-    }
-
     /// Whether several nodes are fenced at a time. That is the default in Pacemaker 3 and on RHEL.
     public boolean isConcurrent() {
         return isConcurrent(Optional.empty());

@@ -12,6 +12,8 @@ import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.effect.FenceEffect;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.QuorumDevice;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.quorum.Partitioning;
@@ -69,8 +71,8 @@ record QnetdLoss(QuorumDevice device, Optional<FencingOutcome> fenced) {
 
     /// A guest node is fenced by a stop of its resource, and storage fencing leaves a node running.
     private static Optional<Part> poweredOff(Facts facts, FencingOutcome fencing) {
-        boolean isEffective = fencing.possible() && !facts.fencing().cutOnlyStorage(fencing.devices());
-        return facts.nodes().find(fencing.node()).filter(node -> isEffective && node.kind() != Node.Kind.GUEST)
+        return facts.nodes().find(fencing.node()).filter(node -> fencing.possible() && node.kind() != Node.Kind.GUEST)
+                .filter(node -> FenceEffects.of(facts).on(node, fencing.devices()) instanceof FenceEffect.Stops)
                 .map(node -> NodeLosses.part(facts, node));
     }
 
