@@ -212,7 +212,12 @@ public final class FenceAvailability {
         return outlook(node, tries(node), executors, outage, false, Map.of());
     }
 
-    /// The same with devices that run: the node that monitors a device is the first choice.
+    /// How the largest partition after an outage would fence a node.
+    public Outlook outlook(Node node, Outage outage) {
+        return outlook(node, survivors(outage), outage);
+    }
+
+    /// How a node would be fenced with devices that run: the node that monitors a device is the first choice.
     ///
     /// Source: Pacemaker, daemons/fenced/fenced_remote.c (`stonith_choose_peer`)
     ///

@@ -14,6 +14,7 @@ import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Verdict;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -25,6 +26,8 @@ import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.agreement.ActionComparison;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.sweep.Assurance;
+import org.quorate.simulate.sweep.FencingCase;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.Outcome;
@@ -136,12 +139,16 @@ class FenceEffectTest {
     /// The prediction, the goal and the node's shield agree, and the warning has some words.
     private static void assertMisses(String text, String node, String words) {
         Design design = design(text);
-        Facts facts = Facts.of(design.topology());
         assertThat(twice(design, "fail:" + node)).contains("app");
         assertThat(after(design, "fail:" + node).warnings()).extracting(Warning::text).anyMatch(warning -> warning.contains(words));
         assertThat(WeakDesigns.matrix(design).cell("app", FailureKind.HOST).orElseThrow().misses())
                 .anyMatch(miss -> miss.trial().effect().state() == ServiceEffect.State.TWO_WRITERS);
-        assertThat(NodeFenceability.of(facts, facts.nodes().find(node).orElseThrow()).isImpossible()).isTrue();
+        assertThat(fenceability(text, node).isImpossible()).isTrue();
+    }
+
+    private static NodeFenceability fenceability(String text, String node) {
+        Facts facts = Facts.of(design(text).topology());
+        return NodeFenceability.of(facts, facts.nodes().find(node).orElseThrow());
     }
 
     private static void assertSound(String text, String node) {
@@ -253,6 +260,21 @@ class FenceEffectTest {
     }
 
     @Test
+    void aLevelThatMissesIsNoFallback() {
+        String devices = FS + device("bmc", "fence_ipmilan", "pcmk_host_list: n1, ip: 10.1.9.1") + reserving("/dev/mapper/logs");
+        assertThat(fenceability(cluster(devices, levels("bmc", "scsi")), "n1").exceptions()).contains(FencingCase.BMC);
+    }
+
+    @Test
+    void aLevelThatOnlyReportsTakesTheTickFromThoseBehindIt() {
+        String devices = FS + device("dummy", "fence_dummy", "pcmk_host_list: n1") + device("bmc", "fence_ipmilan",
+                "pcmk_host_list: n1, ip: 10.1.9.1");
+        String text = cluster(devices, ON_N1 + levels("dummy", "bmc"));
+        assertThat(fenceability(text, "n1").levels()).allMatch(level -> level.verdict().has(Verdict.Cause.PRETENCE));
+        assertThat(twice(design(text), "fail:n1")).containsExactly("app");
+    }
+
+    @Test
     void aBmcThatDoesNotExistFailsAndBlocks() {
         Design design = design(cluster(FS + device("bmc", "fence_ipmilan", "pcmk_host_list: n1, ip: 10.1.9.99"), ON_N1));
         assertThat(after(design, "fail:n1").fate("app").orElseThrow().turn()).isEqualTo(Turn.BLOCKED);
@@ -319,6 +341,14 @@ class FenceEffectTest {
     }
 
     @Test
+    void aVirtualMachineStopsWithItsHost() {
+        String anywhere = onRemotes("v", 31, 32, device("bmc", "fence_ipmilan", "pcmk_host_list: v1, ip: 10.1.9.21"));
+        assertSound(anywhere, "v1");
+        assertSound(anywhere.replace("name: v1..v2", "name: v1..v2, host: r1"), "v1");
+        assertMisses(anywhere.replace("name: v1..v2", "name: v1..v2, host: r2"), "v1", "r1 instead of v1");
+    }
+
+    @Test
     void aGuestWithTheAddressOfAnotherVmSurvivesItsFencing() {
         String guests = vm("v1", "remote-node: g1, remote-addr: 10.1.0.32").replace("app", "vm1") + "; "
                 + vm("v2", "remote-node: g2, remote-addr: 10.1.0.31").replace("app", "vm2") + "; {primitive: app, agent: 'systemd:nginx'}";
@@ -326,6 +356,7 @@ class FenceEffectTest {
                 + "{location: b, resource: vm1, node: n1, score: 50}]\n");
         assertThat(twice(design(text), "fail:n1")).containsExactly("app");
         assertThat(twice(design(text), "crash:vm1")).containsExactly("app");
+        assertThat(fenceability(text, "g1").assurance()).isEqualTo(Assurance.IMPOSSIBLE);
         assertCured(text, "n1");
     }
 

@@ -5,20 +5,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceWiring;
+import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.analysis.effect.FenceEffect.CutsStorage;
 import org.quorate.analysis.effect.FenceEffect.Misses;
+import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Resource;
+import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -34,6 +39,7 @@ public final class FenceEffects {
     private final Facts facts;
     private final NodeMachines machines;
     private final Map<CutsStorage, List<Writer>> writers = new ConcurrentHashMap<>();
+    private final Map<Node, List<List<String>>> missingLevels = new ConcurrentHashMap<>();
 
     private FenceEffects(Facts facts) {
         this.facts = facts;
@@ -100,15 +106,24 @@ public final class FenceEffects {
         Optional<Machine> stopped = wiring.stoppedMachine(device, node);
         Optional<Machine> addressed = machines.otherThanStated(node);
         if (stopped.isPresent() && addressed.isPresent()) {
-            return stopped.equals(addressed) ? Optional.empty()
+            return mayStop(stopped.get(), addressed.get()) ? Optional.empty()
                     : Optional.of(new Misses(Cause.OTHER_MACHINE, "%s powers off %s while the address of node %s belongs to %s"
                             .formatted(device.name(), stopped.get().name(), node.name(), addressed.get().name())));
         }
-        Optional<String> other = stopped.filter(machine -> node.machine().filter(own -> !own.equals(machine.id())).isPresent())
+        Optional<Machine> stated = facts.topology().find(node.machine(), Machine.class);
+        Optional<String> other = stopped.filter(machine -> stated.filter(own -> !mayStop(machine, own)).isPresent())
                 .map(Machine::name).or(() -> wiring.otherNodeAsPlug(device, node).map(Node::name));
         Cause cause = device.agent() == FenceAgent.OUTLET ? Cause.WRONG_OUTLET : Cause.OTHER_MACHINE;
         return other.map(name -> new Misses(cause, "%s powers off %s instead of %s".formatted(device.name(), name, node.name())))
                 .or(() -> facts.fencePaths().wrongTarget(device, node).map(reason -> new Misses(reason.cause(), reason.text())));
+    }
+
+    /// A VM stops with its host, which can be any host if the design states none. A VM that has a host's name may be that host.
+    private static boolean mayStop(Machine poweredOff, Machine machine) {
+        if (poweredOff instanceof Host host && machine instanceof VirtualMachine vm) {
+            return vm.drifting() || vm.host().map(host.id()::equals).orElse(true);
+        }
+        return poweredOff.id().equals(machine.id()) || poweredOff.name().equalsIgnoreCase(machine.name());
     }
 
     /// Returns why a guest node keeps running when Pacemaker stops its VM, or fences the host of that VM.
@@ -156,6 +171,19 @@ public final class FenceEffects {
     public static String uncut(List<String> level, List<Writer> writers) {
         List<String> volumes = writers.stream().flatMap(writer -> writer.volumes().stream()).map(WrittenVolume::name).distinct().toList();
         return "%s %s not cut off %s".formatted(Names.listed(level), Count.form(level.size(), "does", "do"), Names.listed(volumes, 3));
+    }
+
+    /// Whether the level that decides in an outlook leaves a node able to write.
+    ///
+    /// @param outlook is asked only if the node has such a level
+    public boolean misses(Node node, Supplier<FenceAvailability.Outlook> outlook) {
+        List<List<String>> levels = missingLevels.get(node);
+        if (levels == null) {
+            levels = facts.fencing().steps(node.name()).stream().map(Fencing.Step::devices).filter(level -> miss(node, level).isPresent())
+                    .toList();
+            missingLevels.put(node, levels);
+        }
+        return !levels.isEmpty() && levels.contains(outlook.get().devices());
     }
 
     /// Returns why a level leaves a node able to write, in any placement of the resources.

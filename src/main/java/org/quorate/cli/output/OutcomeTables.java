@@ -101,7 +101,9 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
             FencingOutcome each = similar.getFirst();
             String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
-            table.row(each.possible() && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
+            boolean misses = outcome.miss(each).isPresent();
+            table.row(each.possible() && !misses && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(),
+                    method(each) + (misses ? ", INEFFECTIVE" : ""), failures);
             Folds.others(similar, "node", FencingOutcome::node).ifPresent(table::more);
         }
         table.print(out);

@@ -13,6 +13,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.compose.fencing.Coverage.Cell;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
@@ -104,6 +105,9 @@ final class CoverageCheck {
         }
         List<String> explained = verdict.kind() == Verdict.Kind.WORKS ? reasons
                 : Stream.concat(reasons.stream(), Stream.of("Verdict of this level: " + verdict.text() + ".")).toList();
+        if (FenceEffects.of(facts).miss(node, fencing.devices()).isPresent()) {
+            return new Cell(Status.NOT_FENCED, Optional.empty(), Optional.empty(), explained, unitIsDown, Verdict.WORKS);
+        }
         return doubt(ways, failure, fencing).map(reason -> Cell.of(Status.UNKNOWN, "The design does not specify " + reason.text() + "."))
                 .orElseGet(() -> new Cell(skipped.isEmpty() ? Status.FENCED : Status.LEVEL_SKIPPED, level,
                         Optional.of(target.steps().getLast().typical()), explained, unitIsDown, verdict));

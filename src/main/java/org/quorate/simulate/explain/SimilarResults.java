@@ -25,7 +25,8 @@ public record SimilarResults(Facts facts, Outcome outcome) {
 
     /// Returns a key that is equal for nodes that are fenced in the same way.
     public List<?> key(FencingOutcome fencing) {
-        return List.of(fencing.possible(), outcome.isSelfFencing(fencing), fencing.isReset(), fencing.level(),
+        return List.of(fencing.possible(), outcome.isSelfFencing(fencing), outcome.miss(fencing).isPresent(),
+                fencing.isReset(), fencing.level(),
                 fencing.devices().contains(Fencing.WATCHDOG), facts.nodes().find(fencing.node()).map(Node::kind),
                 fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason())
                         .toList());

@@ -10,6 +10,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.PlaceTree;
@@ -119,7 +120,9 @@ public record ClusterRows(Facts facts) {
     }
 
     private Entry fencing(FencingOutcome outcome) {
-        if (!outcome.possible()) {
+        boolean misses = facts.nodes().find(outcome.node()).flatMap(node -> FenceEffects.of(facts).miss(node, outcome.devices()))
+                .isPresent();
+        if (!outcome.possible() || misses) {
             return new Entry("Not fenced", outcome.node());
         }
         String method = outcome.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).map(ClusterRows::method)

@@ -18,7 +18,9 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome;
@@ -204,8 +206,14 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         }
         List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
         FenceAvailability fencing = facts.fenceAvailability().withPlacement(condition.placement());
-        return node -> node.kind() == Node.Kind.REMOTE
-                && fencing.canFence(node, executors, facts.faultTree().outage(List.of(Part.of(node.element()))));
+        return node -> {
+            if (node.kind() != Node.Kind.REMOTE) {
+                return false;
+            }
+            Outage outage = facts.faultTree().outage(List.of(Part.of(node.element())));
+            return fencing.canFence(node, executors, outage)
+                    && !FenceEffects.of(facts).misses(node, () -> fencing.outlook(node, executors, outage));
+        };
     }
 
     /// A shutdown is planned as if the node were gone. What cannot stop on it shows in a standby, which has the same stops.

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Rack;
@@ -65,7 +67,9 @@ public enum FencingCase {
         if (facts.nodes().clusterNodes().stream().noneMatch(outage::works)) {
             return false;
         }
-        return !facts.fenceAvailability().canFence(node, outage) || (isPlace() && !QuorumOutlook.of(facts).after(outage).isQuorate());
+        FenceAvailability fencing = facts.fenceAvailability();
+        return !fencing.canFence(node, outage) || FenceEffects.of(facts).misses(node, () -> fencing.outlook(node, outage))
+                || (isPlace() && !QuorumOutlook.of(facts).after(outage).isQuorate());
     }
 
     private record ManagementNetworks(List<Part> parts) {

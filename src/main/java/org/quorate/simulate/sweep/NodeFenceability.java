@@ -15,6 +15,7 @@ import org.quorate.analysis.FencingMatrix.Way;
 import org.quorate.analysis.FencingMatrix.WithHost;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
@@ -39,7 +40,9 @@ public final class NodeFenceability {
         hosts = configured instanceof WithHost guest ? guest.hosts().stream().map(host -> of(facts, host)).toList() : List.of();
         row = switch (configured) {
             case ByDevice own -> afterOwnFailure(facts, withEffects(facts, own));
-            case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList());
+            case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList(),
+                    FenceEffects.of(facts).missOfGuest(guest.node()).map(miss -> Verdict.of(miss.cause(), miss.reason()))
+                            .orElse(Verdict.WORKS));
         };
         isNeeded = !row.isOfOnlyMember(facts.nodes());
         exceptions = new Lazy<>(() -> row instanceof WithHost || isImpossible() ? List.of()
@@ -105,11 +108,18 @@ public final class NodeFenceability {
         Part failed = NodeLosses.part(facts, row.node());
         // Fencing that needs no running resource works in every placement, and saves the simulation.
         FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
-        if (!row.verdict().isPossible() || withoutResources.canFence(row.node(), facts.faultTree().outage(List.of(failed)))) {
+        if (!row.verdict().isPossible()) {
+            return row;
+        }
+        FenceEffects effects = FenceEffects.of(facts);
+        Outage outage = facts.faultTree().outage(List.of(failed));
+        if (withoutResources.canFence(row.node(), outage) && !effects.misses(row.node(), () -> withoutResources.outlook(row.node(),
+                outage))) {
             return row;
         }
         for (FencingPlan.Duty duty : SingleFailures.of(facts).plan(List.of(new Event.Fail(failed))).duties()) {
-            if (duty.target().equals(row.node()) && !duty.isPossible()) {
+            if (duty.target().equals(row.node()) && (!duty.isPossible()
+                    || (!duty.outlook().failed().isEmpty() && effects.misses(row.node(), duty::outlook)))) {
                 List<Way> ways = row.ways().stream().map(way -> withFailure(way, row.node(), duty.outlook().failed())).toList();
                 return new ByDevice(row.node(), ways, row.enabled(), row.known());
             }
@@ -171,7 +181,7 @@ public final class NodeFenceability {
         if (own.isConfirmed() && isLimited()) {
             return Assurance.CONDITIONAL;
         }
-        return hosts.stream().map(NodeFenceability::assurance).max(Comparator.naturalOrder()).orElse(own);
+        return isImpossible() ? own : hosts.stream().map(NodeFenceability::assurance).max(Comparator.naturalOrder()).orElse(own);
     }
 
     /// A broken level is a condition. So is a rack or site, because one failure is enough there; the other exceptions need two.

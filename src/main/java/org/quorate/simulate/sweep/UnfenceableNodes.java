@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureIndex;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Votes;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -38,7 +40,9 @@ final class UnfenceableNodes {
     }
 
     private boolean fails(Node target, List<Node> executors, Outage outage) {
-        return !facts.fenceAvailability().canFence(target, executors, outage);
+        FenceAvailability fencing = facts.fenceAvailability();
+        return !fencing.canFence(target, executors, outage)
+                || FenceEffects.of(facts).misses(target, () -> fencing.outlook(target, executors, outage));
     }
 
     /// A node whose loss also causes loss of quorum is reported under quorum.

@@ -80,6 +80,12 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         return fencing.possible() && !isQuorate() && partitions.stream().anyMatch(partition -> partition.nodes().contains(fencing.node()));
     }
 
+    /// Returns why the fencing of a node does not stop it from writing, although it reports success.
+    public Optional<String> miss(FencingOutcome fencing) {
+        return warnings.stream().flatMap(warning -> warning instanceof Warning.FencingMissed missed
+                && missed.nodes().contains(fencing.node()) ? Stream.of(missed.reason()) : Stream.empty()).findFirst();
+    }
+
     public boolean isDown(Part part) {
         return dead.stream().anyMatch(death -> death.part().equals(part));
     }

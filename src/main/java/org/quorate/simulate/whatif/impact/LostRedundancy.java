@@ -19,6 +19,7 @@ import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
@@ -116,7 +117,8 @@ final class LostRedundancy {
         if (lost.isEmpty() || !facts.fencing().isEnabled()) {
             return Optional.empty();
         }
-        if (!fencingIn(outcome.after()).outlookAmong(node, members, outage).possible()) {
+        FenceAvailability.Outlook outlook = fencingIn(outcome.after()).outlookAmong(node, members, outage);
+        if (!outlook.possible() || FenceEffects.of(facts).misses(node, () -> outlook)) {
             return Optional.of(new Loss("can no longer be fenced", "can no longer be fenced"));
         }
         List<String> levels = lost.stream().flatMap(each -> each.level().stream()).map(FencingLevel::index).toList();

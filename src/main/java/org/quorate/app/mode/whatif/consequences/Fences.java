@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
@@ -55,6 +56,11 @@ final class Fences {
         }
         if (snapshot.outcome().isSelfFencing(fencing)) {
             return new Verdict(Sign.ERROR, "%s self-fences at %s".formatted(fencing.node(), at), lines);
+        }
+        Optional<String> miss = snapshot.outcome().miss(fencing);
+        if (miss.isPresent()) {
+            lines.add(sentence(miss.get()));
+            return new Verdict(Sign.ERROR, "%s only counts as fenced at %s".formatted(fencing.node(), at), lines);
         }
         return fencing.possible() ? new Verdict(Sign.OK, "%s is fenced at %s".formatted(fencing.node(), at), lines)
                 : new Verdict(Sign.ERROR, fencing.node() + " cannot be fenced", lines);
