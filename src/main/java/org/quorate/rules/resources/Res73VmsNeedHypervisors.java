@@ -19,7 +19,7 @@ final class Res73VmsNeedHypervisors extends BuiltInRule {
     private static final int NAMED = 3;
 
     Res73VmsNeedHypervisors() {
-        super(declare("RES-73"));
+        super(declare("RES-73").onlyForDesigns());
     }
 
     @Override
@@ -38,8 +38,13 @@ final class Res73VmsNeedHypervisors extends BuiltInRule {
         return facts.topology().find(node.machine(), Host.class);
     }
 
+    /// An import creates hosts that have only a name.
+    private static boolean isDescribed(Host host) {
+        return !host.equals(Host.named(host.id(), host.name()));
+    }
+
     private static Optional<Problem> problem(Facts facts, PlacementTrials trials, List<Primitive> vms, Node node) {
-        Optional<Host> host = host(facts, node).filter(each -> each.hypervisor().isEmpty());
+        Optional<Host> host = host(facts, node).filter(each -> each.hypervisor().isEmpty() && isDescribed(each));
         if (host.isEmpty()) {
             return Optional.empty();
         }

@@ -33,6 +33,12 @@ class Res73VmsNeedHypervisorsTest {
     }
 
     @Test
+    void anImportedHostHasOnlyAName() {
+        RuleVerdict.of(rule, withHypervisors("host1", "host2").change(Host.class, "host3", host -> Host.named(host.id(), host.name())))
+                .findsNothing();
+    }
+
+    @Test
     void aContainerNeedsNone() {
         RuleVerdict.of(rule, withHypervisors("host1").param("vm", "hypervisor", "lxc:///")).findsNothing();
     }
@@ -41,7 +47,8 @@ class Res73VmsNeedHypervisorsTest {
         Designs designs = Designs.cluster().hosts(3).fenceEach().resource("vm", "ocf:heartbeat:VirtualDomain");
         for (String name : List.of("host1", "host2", "host3")) {
             Optional<String> hypervisor = Optional.of("KVM").filter(_ -> List.of(hosts).contains(name));
-            designs.change(Host.class, name, host -> Components.with(host, "hypervisor", hypervisor));
+            designs.change(Host.class, name, host -> Components.with(host, "hypervisor", hypervisor))
+                    .change(Host.class, name, host -> Components.with(host, "cores", Optional.of(8)));
         }
         return designs;
     }
