@@ -28,6 +28,8 @@ import org.quorate.text.Names;
 /// Finds fencing that reports success while a node can still write. Other rules report a wrong BMC, outlet or action.
 final class Fen62EffectCoversWriters extends BuiltInRule {
 
+    static final String WRONG_PLUG = "other-machine";
+    static final String WRONG_ADDRESS = "other-address";
     private static final String DISKS = "devices";
 
     /// @param disks       what a node can still write to
@@ -40,7 +42,7 @@ final class Fen62EffectCoversWriters extends BuiltInRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return problem.caseId().filter(WrongMachines.CASES::contains).isPresent() ? Set.of(Trait.WRONG_TARGET) : Set.of();
+        return problem.caseId().filter(Set.of(WRONG_PLUG, WRONG_ADDRESS)::contains).isPresent() ? Set.of(Trait.WRONG_TARGET) : Set.of();
     }
 
     @Override

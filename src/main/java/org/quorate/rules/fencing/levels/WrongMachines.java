@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceWiring;
@@ -24,10 +23,6 @@ import org.quorate.rules.fencing.TargetRemedy;
 
 /// Finds the nodes whose fencing stops another machine, because of a plug or of the node's address.
 final class WrongMachines {
-
-    private static final String PLUG = "other-machine";
-    private static final String ADDRESS = "other-address";
-    static final Set<String> CASES = Set.of(PLUG, ADDRESS);
 
     /// @param correction empty: the design does not state the right value
     /// @param owner      the node to which the wrong value belongs
@@ -74,7 +69,8 @@ final class WrongMachines {
         // The right plug is a name of the same kind as the wrong one.
         Optional<String> plug =
                 stopped.isEmpty() ? Optional.of(node.name()) : facts.topology().find(node.machine(), Machine.class).map(Machine::name);
-        Problem problem = Problem.of(miss.reason() + ".", device.primitive().id(), node.element()).withCase(PLUG)
+        Problem problem = Problem.of(miss.reason() + ".", device.primitive().id(), node.element()).withCase(
+                Fen62EffectCoversWriters.WRONG_PLUG)
                 .at(TargetRemedy.targets(device).portParameter());
         return new Slip(problem, plug.flatMap(name -> TargetRemedy.setPlug(device, node.name(), name)),
                 stopped.flatMap(machine -> facts.nodes().on(machine.id())).or(() -> wiring.otherNodeAsPlug(device, node)));
@@ -82,7 +78,7 @@ final class WrongMachines {
 
     private Slip ofAddress(Node node, FenceEffect.Misses miss) {
         Problem problem = Problem.of("Fencing does not stop %s: %s.".formatted(node.name(), miss.reason()), node.element()).withCase(
-                ADDRESS);
+                Fen62EffectCoversWriters.WRONG_ADDRESS);
         Optional<Node> owner = machines.otherThanStated(node).flatMap(machine -> facts.nodes().on(machine.id()));
         Optional<Remote> remote = facts.remotes().stream().filter(each -> each.node().equals(node)).findFirst();
         if (remote.isEmpty()) {
