@@ -2,9 +2,7 @@ package org.quorate.analysis.effect;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
@@ -34,12 +32,14 @@ public final class FenceEffects {
     /// A resource that keeps writing after storage fencing.
     public record Writer(Resource resource, List<WrittenVolume> volumes) {}
 
+    private record Writers(List<Writer> all) {}
+
+    private record MissingLevels(List<List<String>> all) {}
+
     private static final FenceEffect STOPS = new FenceEffect.Stops();
 
     private final Facts facts;
     private final NodeMachines machines;
-    private final Map<CutsStorage, List<Writer>> writers = new ConcurrentHashMap<>();
-    private final Map<Node, List<List<String>>> missingLevels = new ConcurrentHashMap<>();
 
     private FenceEffects(Facts facts) {
         this.facts = facts;
@@ -52,6 +52,10 @@ public final class FenceEffects {
 
     /// @param level the names of devices that all report success
     public FenceEffect on(Node node, List<String> level) {
+        return facts.keep(FenceEffect.class, List.of(node, level), () -> derive(node, level));
+    }
+
+    private FenceEffect derive(Node node, List<String> level) {
         if (facts.fencing().isPretence(level)) {
             String reports = Count.form(level.size(), "reports", "report");
             return new Misses(Cause.PRETENCE, "%s %s success without powering anything off".formatted(Names.listed(level), reports));
@@ -134,13 +138,7 @@ public final class FenceEffects {
 
     /// Returns the primitives and bundles that write to something that storage fencing is known not to cut off.
     public List<Writer> writersDespite(CutsStorage effect) {
-        List<Writer> known = writers.get(effect);
-        if (known == null) {
-            // No lock is held, because the computation waits for other facts.
-            known = findWriters(effect);
-            writers.put(effect, known);
-        }
-        return known;
+        return facts.keep(Writers.class, effect, () -> new Writers(findWriters(effect))).all();
     }
 
     /// The same for the resources that can run on a node.
@@ -177,13 +175,9 @@ public final class FenceEffects {
     ///
     /// @param outlook is asked only if the node has such a level
     public boolean misses(Node node, Supplier<FenceAvailability.Outlook> outlook) {
-        List<List<String>> levels = missingLevels.get(node);
-        if (levels == null) {
-            levels = facts.fencing().steps(node.name()).stream().map(Fencing.Step::devices).filter(level -> miss(node, level).isPresent())
-                    .toList();
-            missingLevels.put(node, levels);
-        }
-        return !levels.isEmpty() && levels.contains(outlook.get().devices());
+        MissingLevels missing = facts.keep(MissingLevels.class, node, () -> new MissingLevels(facts.fencing().steps(node.name()).stream()
+                .map(Fencing.Step::devices).filter(level -> miss(node, level).isPresent()).toList()));
+        return !missing.all().isEmpty() && missing.all().contains(outlook.get().devices());
     }
 
     /// Returns why a level leaves a node able to write, in any placement of the resources.
