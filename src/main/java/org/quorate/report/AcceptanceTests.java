@@ -160,7 +160,12 @@ public final class AcceptanceTests {
             return outcomes.stream()
                     .mapToInt(outcome -> (outcome.isQuorate() ? 0 : 100_000)
                             + 1_000 * Math.min(outcome.fenced().size() + outcome.lost().size(), 99)
-                            + (int) Math.min(outcome.timeline().stream().filter(step -> SHOWN.contains(step.kind())).count(), 999)).sum();
+                            + (int) Math.min(outcome.timeline().stream().filter(Trial::isOwnAction).count(), 999)).sum();
+        }
+
+        /// The fencing of a guest node only follows from a stop, or from the fencing of its host.
+        private static boolean isOwnAction(TimelineStep step) {
+            return SHOWN.contains(step.kind()) && !step.isGuestFencing();
         }
 
         /// who is fenced by what
@@ -172,7 +177,7 @@ public final class AcceptanceTests {
         /// what happens; where nothing does, what fails
         List<?> essence() {
             List<String> sentences = outcomes.stream().flatMap(outcome -> outcome.timeline().stream())
-                    .filter(step -> SHOWN.contains(step.kind())).map(TimelineStep::text).toList();
+                    .filter(Trial::isOwnAction).map(TimelineStep::text).toList();
             // a race that ends like a crash is still the only test of the delay that decides it
             boolean isRace = outcomes.stream().flatMap(outcome -> outcome.warnings().stream())
                     .anyMatch(warning -> warning.danger() == Warning.Danger.RACE);
@@ -363,6 +368,8 @@ public final class AcceptanceTests {
         List<TimelineStep> steps =
                 outcome.timeline().stream().filter(step -> SHOWN.contains(step.kind()) && step.ending() != Ending.IN_VAIN)
                         .filter(step -> !isOnTheWay(step, outcome.timeline()) && !isOfDevices(step))
+                        // A tester who has seen the fencing of a host has nothing more to check for its guests.
+                        .filter(step -> !step.isGuestFencing() || outcome.fenced().isEmpty())
                         .map(step -> step.kind() == Kind.LOSS ? afterFencing(step, outcome) : step).toList();
         if (steps.isEmpty()) {
             return List.of(new Line(
@@ -433,8 +440,9 @@ public final class AcceptanceTests {
             return new Line(steps.stream().map(TimelineStep::text).collect(Collectors.joining(" ")), last(steps, TimelineStep::typical),
                     last(steps, TimelineStep::bound), first.isPartial());
         }
-        List<String> names = steps.stream().flatMap(step -> step.elements().stream()).distinct()
-                .map(id -> review.design().topology().find(id).map(Element::name).orElse(id.value())).toList();
+        List<String> names = first.isGuestFencing() ? steps.stream().flatMap(step -> step.lane().names().stream()).toList()
+                : steps.stream().flatMap(step -> step.elements().stream()).distinct()
+                        .map(id -> review.design().topology().find(id).map(Element::name).orElse(id.value())).toList();
         String what = switch (Objects.requireNonNull(first.kind())) {
             case FENCING -> Count.form(names.size(), "is fenced", "are fenced");
             case STOP, LOSS -> Count.form(names.size(), "stops", "stop");

@@ -15,9 +15,11 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
@@ -95,8 +97,13 @@ final class FailuresSection {
         examples.addAll(outcomes);
         Outcome outcome = outcomes.getFirst();
         List<String> details = new ArrayList<>();
-        if (!outcome.fenced().isEmpty()) {
-            details.add(Count.of(outcome.fenced().size(), "node is", "nodes are") + " fenced.");
+        if (outcome.fenced().isEmpty()) {
+            outcome.timeline().stream().filter(TimelineStep::isGuestFencing).map(TimelineStep::text).forEach(details::add);
+        } else {
+            int hosts = outcome.fenced().size();
+            long guests = outcome.fencedGuests().stream().filter(guest -> guest.method() == GuestFencing.Method.HOST_FENCING).count();
+            details.add(guests == 0 ? Count.of(hosts, "node is", "nodes are") + " fenced."
+                    : "%s and %s are fenced.".formatted(Count.of(hosts, "node"), Count.of(guests, "guest")));
         }
         List<String> lost = worst.downtime().isPresent() ? List.of() : ServiceImpact.of(review.fresh(), outcome).lostRedundancy();
         if (!lost.isEmpty()) {

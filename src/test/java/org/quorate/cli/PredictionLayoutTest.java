@@ -34,13 +34,15 @@ class PredictionLayoutTest {
                 vm-guest2  node1    node2    114 s       262 s       node1 is down
                 Unaffected services: web-1, db-3, mail-4, backup-2
 
-                NODE     FENCED BY           FAILED LEVELS
-                node1    level 3 (watchdog)  1 (BMC down), 2 (pdu-a1 down)
-                remote1  level 3 (watchdog)  1 (BMC down), 2 (pdu-a1 down)
+                NODE     FENCED BY               FAILED LEVELS
+                node1    level 3 (watchdog)      1 (BMC down), 2 (pdu-a1 down)
+                remote1  level 3 (watchdog)      1 (BMC down), 2 (pdu-a1 down)
+                guest2   fencing its host node1  -
 
                  TIME  EVENT
                   8 s  Corosync detects the loss of node1
                 109 s  node1 is assumed fenced
+                109 s  guest2 is fenced together with its host node1
                 114 s  vm-guest2 is running on node2
                 249 s  remote1 is assumed fenced
                 251 s  web-2 is running on guest2

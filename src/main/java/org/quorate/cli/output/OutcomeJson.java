@@ -16,6 +16,7 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -86,6 +87,7 @@ public final class OutcomeJson {
         json.writeEndArray();
         partitions(json, outcome);
         fenced(json, outcome);
+        fencedGuests(json, outcome);
         json.writeObjectFieldStart("placement");
         for (Fate fate : outcome.fates()) {
             text(json, fate.instance(), fate.to());
@@ -136,6 +138,20 @@ public final class OutcomeJson {
             json.writeStringField("why", fencing.why());
             json.writeStringField("reason", fencing.reason().word());
             texts(json, "triedReasons", fencing.attempts().stream().map(attempt -> attempt.reason().word()).toList());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static void fencedGuests(JsonGenerator json, Outcome outcome) throws IOException {
+        json.writeArrayFieldStart("fencedGuests");
+        for (GuestFencing guest : outcome.fencedGuests()) {
+            json.writeStartObject();
+            json.writeStringField("node", guest.node());
+            json.writeStringField("resource", guest.container());
+            json.writeStringField("host", guest.host());
+            json.writeBooleanField("possible", guest.isPossible());
+            json.writeStringField("method", Identifiers.of(guest.method()));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -15,6 +15,7 @@ import org.quorate.simulate.explain.SimilarResults;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -95,7 +96,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
     /// The last column has the failed levels, or else the reason if a node is not fenced.
     private void fencing() {
         boolean hasLevels = outcome.fenced().stream().allMatch(each -> each.attempts().isEmpty() ? each.possible()
-                : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()));
+                : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()))
+                && outcome.fencedGuests().stream().allMatch(GuestFencing::isPossible);
         TextTable table = new TextTable("NODE", "FENCED BY", hasLevels ? "FAILED LEVELS" : "FAILURES");
         for (List<FencingOutcome> similar : out.folded(outcome.fenced(), similarity()::key)) {
             FencingOutcome each = similar.getFirst();
@@ -105,6 +107,11 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
             table.row(each.possible() && !misses && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(),
                     method(each) + (misses ? ", INEFFECTIVE" : ""), failures);
             Folds.others(similar, "node", FencingOutcome::node).ifPresent(table::more);
+        }
+        for (List<GuestFencing> similar : out.folded(outcome.fencedGuests(), similarity()::key)) {
+            GuestFencing guest = similar.getFirst();
+            table.row(guest.isPossible() ? Style.PLAIN : Style.BAD, guest.label(), method(guest), guest.isPossible() ? NONE : guest.how());
+            Folds.others(similar, "node", GuestFencing::label).ifPresent(table::more);
         }
         table.print(out);
     }
@@ -116,6 +123,15 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         String devices = fencing.isReset() ? "own watchdog"
                 : fencing.devices().isEmpty() ? "an assumed device" : String.join(" + ", fencing.devices());
         return fencing.level().map(level -> "level %d (%s)".formatted(level, devices)).orElse(devices);
+    }
+
+    private static String method(GuestFencing guest) {
+        return switch (guest.method()) {
+            case STOP -> "stopping " + guest.container();
+            case HOST_FENCING -> "fencing its host " + guest.host();
+            case ASSUMED -> "assumption";
+            case STOP_BLOCKED, HOST_UNFENCEABLE -> "NOT FENCED";
+        };
     }
 
     private static String attempt(Attempt attempt) {
@@ -141,7 +157,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
     private void timeline() {
         TextTable table = new TextTable("TIME", "EVENT").firstColumnRight();
         List<TimelineStep> steps = outcome.timeline().stream().filter(step -> out.isVerbose() || step.milestone().isPresent()).toList();
-        for (List<TimelineStep> similar : out.folded(steps, step -> List.of(step.kind(), step.ending()))) {
+        for (List<TimelineStep> similar : out.folded(steps, step -> List.of(step.kind(), step.ending(), step.isGuestFencing()))) {
             TimelineStep step = similar.getFirst();
             String time = step.brief();
             if (out.isVerbose()) {

@@ -55,8 +55,8 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
         List<PartitionOutcome> partitions = state.partitions().stream().map(each -> new PartitionOutcome(each.nodes(),
                 each.votes(), each.quorum(), each.quorate(), each.quorate(), reason(each))).toList();
         Outcome now = new Outcome(predicted.events(), Death.in(state.outage()), partitions,
-                targets.stream().map(Snapshot.Target::fencing).toList(), fates, List.of(), List.of(), downtimes(runs), false, "Pacemaker",
-                false,
+                targets.stream().map(Snapshot.Target::fencing).toList(), List.of(), fates, List.of(), List.of(), downtimes(runs), false,
+                "Pacemaker", false,
                 condition(fates, stuck), predicted.decision(), Map.of(), Availability.after(facts, condition(fates, stuck)));
         return Snapshot.observed(facts, past, now, state.millis(), new Snapshot.Observed(state.isStable(), targets,
                 runs.stream().filter(run -> run.fate().turn() != Turn.IDLE).toList(),

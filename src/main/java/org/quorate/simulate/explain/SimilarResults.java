@@ -10,6 +10,7 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -30,6 +31,11 @@ public record SimilarResults(Facts facts, Outcome outcome) {
                 fencing.devices().contains(Fencing.WATCHDOG), facts.nodes().find(fencing.node()).map(Node::kind),
                 fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason())
                         .toList());
+    }
+
+    /// Returns a key that is equal for guest nodes that are fenced in the same way.
+    public List<?> key(GuestFencing guest) {
+        return List.of(guest.method());
     }
 
     /// Puts the resources that stay down first, services before the VMs of guest nodes, and longer downtimes before shorter ones.

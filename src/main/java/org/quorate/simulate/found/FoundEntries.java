@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Node;
 import org.quorate.simulate.found.FoundEntry.Kind;
 import org.quorate.simulate.schedule.FailedOperation;
+import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Groups;
@@ -90,7 +92,10 @@ final class FoundEntries {
         Optional<String> obstacle = isShared ? Optional.of("no fence device targets the node") : fencing.obstacle();
         String outlook = obstacle.map(" Fencing fails because %s."::formatted)
                 .orElse(fencing.isCertain() ? "" : " The configuration does not show whether a fence device targets the node.");
-        return "Cause: %s.%s%s".formatted(fencing.target().why(), outlook, sequel(fencing));
+        boolean isByStop = fencing.target().kind() == Node.Kind.GUEST && fencing.target().cause() != FenceTarget.Cause.HOST
+                && fencing.canSucceed();
+        String method = isByStop ? " Pacemaker fences the node by stopping its VM or container." : "";
+        return "Cause: %s.%s%s%s".formatted(fencing.target().why(), method, outlook, sequel(fencing));
     }
 
     private String sequel(PendingFencing fencing) {

@@ -14,6 +14,7 @@ import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -33,7 +34,8 @@ import org.quorate.simulate.whatif.timeline.When;
 /// @param events     what happened
 /// @param dead       everything that no longer works, each with what took it along
 /// @param partitions of the cluster nodes that live
-/// @param fenced     the nodes that have to be fenced
+/// @param fenced     the cluster nodes and remote nodes that have to be fenced
+/// @param fencedGuests the guest nodes that have to be fenced
 /// @param fates      of each resource instance, in the order of the configuration
 /// @param warnings   what is uncertain or dangerous about it
 /// @param timeline   in the order of the typical times
@@ -45,7 +47,8 @@ import org.quorate.simulate.whatif.timeline.When;
 /// @param decision   the scheduler's input and result
 /// @param actions    the actions that the fates and the timeline show
 /// @param unavailable the instances that run afterwards, but cannot serve
-public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<FencingOutcome> fenced, List<Fate> fates, List<Warning> warnings,
+public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<FencingOutcome> fenced,
+                      List<GuestFencing> fencedGuests, List<Fate> fates, List<Warning> warnings,
                       List<TimelineStep> timeline, Map<String, Downtime> downtimes, boolean isTimePartial, String engine, boolean loopsEstimated,
                       ClusterCondition after, Decision decision, Map<Action, Action.Wait> actions, List<Unavailable> unavailable) {
 
@@ -56,6 +59,7 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         dead = List.copyOf(dead);
         partitions = List.copyOf(partitions);
         fenced = List.copyOf(fenced);
+        fencedGuests = List.copyOf(fencedGuests);
         fates = List.copyOf(fates);
         warnings = List.copyOf(warnings);
         timeline = List.copyOf(timeline);
@@ -66,8 +70,8 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
     Outcome withUnavailable(Facts facts) {
         Set<String> started = fates.stream().filter(fate -> ARRIVING.contains(fate.turn())).map(Fate::instance).collect(Collectors.toSet());
         List<Unavailable> instances = Availability.after(facts, after, started);
-        return new Outcome(events, dead, partitions, fenced, fates, warnings, timeline, downtimes, isTimePartial, engine, loopsEstimated,
-                after, decision, actions, instances);
+        return new Outcome(events, dead, partitions, fenced, fencedGuests, fates, warnings, timeline, downtimes, isTimePartial, engine,
+                loopsEstimated, after, decision, actions, instances);
     }
 
     /// The engine's name for people, with what of the answer is not that engine's.

@@ -366,8 +366,9 @@ public final class WhatIf implements Baseline {
         List<Warning> warnings = Stream.concat(qnetdLoss.map(QnetdLoss::warning).stream(), real.warnings().stream()).toList();
         ClusterCondition after = qnetdLoss.isPresent() ? qnetdLoss.get().lasting(real.after()) : real.after();
         List<FencingOutcome> fenced = Stream.concat(qnetdLoss.flatMap(QnetdLoss::fenced).stream(), real.fenced().stream()).toList();
-        return new Outcome(events, real.dead(), real.partitions(), fenced, real.fates(), warnings, real.timeline(), real.downtimes(),
-                real.isTimePartial(), real.engine(), real.loopsEstimated(), after, real.decision(), real.actions(), real.unavailable());
+        return new Outcome(events, real.dead(), real.partitions(), fenced, real.fencedGuests(), real.fates(), warnings, real.timeline(),
+                real.downtimes(), real.isTimePartial(), real.engine(), real.loopsEstimated(), after, real.decision(), real.actions(),
+                real.unavailable());
     }
 
     /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.
@@ -429,7 +430,8 @@ public final class WhatIf implements Baseline {
         RemoteResets.warning(facts, course).ifPresent(warnings::add);
         EarlyWriters.warning(facts, course, timeline.actions()).ifPresent(warnings::add);
         Assignment assignment = course.decision().assignment();
-        return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
+        return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.fencedGuests(),
+                course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),
                 timeline.actions(), List.of()).withUnavailable(facts);
     }

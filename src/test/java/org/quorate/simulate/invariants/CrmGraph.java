@@ -31,12 +31,16 @@ final class CrmGraph {
 
     private final Map<String, Action> actions = new LinkedHashMap<>();
     private final Map<String, List<String>> inputs = new HashMap<>();
+    private final Set<String> fencedGuests = new HashSet<>();
 
     private CrmGraph(List<XmlElement> synapses) {
         for (XmlElement synapse : synapses) {
             XmlElement event = synapse.children().getFirst().children().getFirst();
             String id = event.attribute("id").orElseThrow();
             action(event).ifPresent(action -> actions.put(id, action));
+            if (event.name().equals("pseudo_event") && event.attribute("operation").orElse("").startsWith("stonith")) {
+                event.children().forEach(child -> child.attribute("CRM_meta_on_node").ifPresent(fencedGuests::add));
+            }
             inputs.put(id, synapse.children().getLast().all().flatMap(input -> input.attribute("id").stream()).toList());
         }
     }
@@ -69,6 +73,10 @@ final class CrmGraph {
         }
         String resource = values.get("id").replaceFirst(":\\d+$", "");
         return Optional.of(new Action(task, resource, task == Task.MIGRATE ? values.get("CRM_meta_migrate_target") : node));
+    }
+
+    Set<String> fencedGuests() {
+        return fencedGuests;
     }
 
     /// Returns each action with those that it waits for, directly or not.

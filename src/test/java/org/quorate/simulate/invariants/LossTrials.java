@@ -86,8 +86,9 @@ final class LossTrials {
             if (!stopFails) {
                 String failure = node.isClusterNode() ? "--node-fail=" + node.name()
                         : "--op-inject=%s_monitor_10000@%s=%d".formatted(resource, holder, node.kind() == Node.Kind.GUEST ? 7 : 1);
-                invariants.checkOrder(CrmGraph.of(running, List.of(failure, "--quorum=" + loss.isQuorate()), folder).orElse(
-                        CrmGraph.EMPTY));
+                Optional<CrmGraph> graph = CrmGraph.of(running, List.of(failure, "--quorum=" + loss.isQuorate()), folder);
+                invariants.checkOrder(graph.orElse(CrmGraph.EMPTY));
+                graph.ifPresent(invariants::checkGuests);
                 comparedWaits += invariants.comparedWaits();
             }
             if (setup == FencingSetup.AS_CONFIGURED) {

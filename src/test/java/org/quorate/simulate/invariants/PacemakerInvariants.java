@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Action.Task;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -22,7 +24,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 final class PacemakerInvariants {
 
     enum Invariant {
-        FENCING_FIRST, REACHABLE, GRAPH_ORDER, OUTAGE, REASON
+        FENCING_FIRST, REACHABLE, GRAPH_ORDER, OUTAGE, REASON, GUEST_FENCING
     }
 
     record Violation(Invariant invariant, String text) {
@@ -50,7 +52,7 @@ final class PacemakerInvariants {
         this.outcome = outcome;
         for (TimelineStep step : outcome.timeline()) {
             step.actions().forEach(action -> steps.put(action, step));
-            if (step.kind() == TimelineStep.Kind.FENCING && step.ending() == TimelineStep.Ending.DONE) {
+            if (step.kind() == TimelineStep.Kind.FENCING && step.ending() == TimelineStep.Ending.DONE && !step.isGuestFencing()) {
                 step.lane().names().forEach(node -> steps.put(Action.fence(node), step));
             }
         }
@@ -163,6 +165,15 @@ final class PacemakerInvariants {
             waits.getValue().stream().filter(first -> end(first, first.task() == Task.FENCE ? NEVER : 0) > step.begin()).findFirst()
                     .ifPresent(first -> require(false, Invariant.GRAPH_ORDER, waits.getKey().text() + " before " + first.text()));
         }
+    }
+
+    /// The guest nodes that are fenced are those of the graph.
+    void checkGuests(CrmGraph graph) {
+        Set<String> fenced = outcome.fencedGuests().stream().filter(GuestFencing::isPossible).map(GuestFencing::node)
+                .collect(Collectors.toSet());
+        Set<String> required = outcome.fencedGuests().stream().map(GuestFencing::node).collect(Collectors.toSet());
+        require(graph.fencedGuests().containsAll(fenced) && required.containsAll(graph.fencedGuests()), Invariant.GUEST_FENCING,
+                outcome.fencedGuests() + " instead of " + graph.fencedGuests());
     }
 
     void checkOutages(ImpactStage results) {

@@ -34,7 +34,7 @@ class RemoteAndGuestLossesTest {
         assertThat(outcome.fates(Turn.MOVED).filter(fate -> fate.instance().startsWith("vm-"))).hasSize(4);
         assertThat(outcome.fates(Turn.RESTARTED)).as("services").hasSize(4);
         assertThat(outcome.lost()).isEmpty();
-        assertThat(Play.times(outcome, Kind.DETECTION, Kind.FENCING, Kind.CONNECTION, Kind.SERVICES)).isEqualTo("DETECTION 26.6 FENCING 45.1 CONNECTION 85.1 SERVICES 87.1");
+        assertThat(Play.times(outcome, Kind.DETECTION, Kind.FENCING, Kind.CONNECTION, Kind.SERVICES)).isEqualTo("DETECTION 26.6 FENCING 45.1 FENCING 45.1 CONNECTION 85.1 SERVICES 87.1");
     }
 
     @Test
@@ -77,7 +77,7 @@ class RemoteAndGuestLossesTest {
         assertThat(Play.fenced(outcome)).isEqualTo("node1 by nobody");
         // stonith-max-attempts and the next cluster-recheck-interval are not played: more attempts fail alike
         assertThat(outcome.timeline()).filteredOn(step -> step.kind() == Kind.FENCING).extracting(TimelineStep::ending)
-                .containsExactly(TimelineStep.Ending.IN_VAIN, TimelineStep.Ending.OPEN);
+                .containsExactly(TimelineStep.Ending.IN_VAIN, TimelineStep.Ending.OPEN, TimelineStep.Ending.OPEN);
         assertThat(Play.changes(outcome)).isEqualTo("vm1 node1>- BLOCKED; db guest1>- BLOCKED; web node1>- BLOCKED");
         assertThat(outcome.fate("ip").orElseThrow().turn()).isEqualTo(Turn.KEPT);
     }

@@ -56,7 +56,8 @@ class TimelineTest {
     @Test
     void aRemoteNodeThatIsLostWithTheHolderOfItsConnectionIsNoticedWhenNobodyCanConnect() {
         assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-98.5 IN_VAIN levels 1, 2 fail",
-                "Fence node2 98.5-108.5 DONE 3: watchdog", "guest3 108.5-113.5 DONE VM starts on node3", "Fence remote2 108.5-168.5 DONE no connection",
+                "Fence node2 98.5-108.5 DONE 3: watchdog", "guest3 108.5-108.5 DONE fenced",
+                "guest3 108.5-113.5 DONE VM starts on node3", "Fence remote2 108.5-168.5 DONE no connection",
                 "Fence remote2 168.5-238.5 IN_VAIN levels 1, 2 fail", "Fence remote2 238.5-248.5 DONE 3: watchdog");
     }
 

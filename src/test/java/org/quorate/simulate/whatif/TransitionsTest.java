@@ -67,7 +67,8 @@ class TransitionsTest {
 
     @Test
     void theDevicesOfALevelRunOneAfterTheOther() {
-        assertThat(Play.times(sample().then("host:node3/bmc", "host:node3"), Kind.FENCING)).isEqualTo("FENCING 65.5 FENCING 81.5");
+        assertThat(Play.times(sample().then("host:node3/bmc", "host:node3"), Kind.FENCING)).isEqualTo(
+                "FENCING 65.5 FENCING 81.5 FENCING 81.5");
     }
 
     /// Only its stickiness keeps the application on node2 when the database's address moves.

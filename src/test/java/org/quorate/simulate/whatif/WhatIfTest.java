@@ -183,7 +183,8 @@ class WhatIfTest {
                 .then("host1");
 
         assertThat(outcome.timeline()).extracting(step -> step.kind() + " " + step.typical() + " " + step.bound()).containsExactly("EVENT 0 0", "DETECTION 3000 3550",
-                "QUORUM 3000 3550", "PLAN 3500 12550", "FENCING 15500 84550", "MACHINES 20500 174550", "CONNECTION 55500 234550", "SERVICES 57500 254550");
+                "QUORUM 3000 3550", "PLAN 3500 12550", "FENCING 15500 84550", "FENCING 15500 84550",
+                "MACHINES 20500 174550", "CONNECTION 55500 234550", "SERVICES 57500 254550");
         assertThat(outcome.timeline().get(4).elements()).containsExactly(Designs.id("node1"));
     }
 

@@ -11,6 +11,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.text.Count;
@@ -39,6 +40,10 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
         List<String> parts = new ArrayList<>(outcome.isQuorate() ? List.of("quorum kept") : List.of());
         if (fenced > 0) {
             parts.add(Count.of(fenced, "node") + " fenced");
+        }
+        long guests = outcome.fencedGuests().stream().filter(GuestFencing::isPossible).count();
+        if (guests > 0) {
+            parts.add(Count.of(guests, "guest node") + " fenced");
         }
         if (stuck > 0) {
             parts.add(Count.of(stuck, "node") + " cannot be fenced");

@@ -13,6 +13,7 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.GuestTarget;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Target;
 import org.quorate.text.Count;
@@ -80,8 +81,22 @@ final class StatusLines {
         if (targets.isEmpty() && stuck > 0) {
             return line(Count.of(stuck, "node stays", "nodes stay") + " unclean", "mdi2s-shield-off-outline", "error-icon");
         }
+        List<GuestTarget> guests = snapshot.guestTargets();
+        if (targets.isEmpty() && !guests.isEmpty()) {
+            return guestNodes(guests);
+        }
         return targets.isEmpty() && snapshot.isCounted() && !snapshot.outcome().isQuorate()
                 ? line("No node is fenced", "mdi2s-shield-off-outline", "warning-icon") : lostNodes(targets);
+    }
+
+    private Line guestNodes(List<GuestTarget> guests) {
+        long stuck = guests.stream().filter(guest -> guest.progress() == Progress.SETTLED && !guest.fencing().isPossible()).count();
+        long waiting = guests.stream().filter(guest -> guest.progress() != Progress.SETTLED).count();
+        if (stuck > 0) {
+            return line(Count.of(stuck, "guest node") + " cannot be fenced", "mdi2s-shield-off-outline", "error-icon");
+        }
+        return waiting > 0 ? line(Count.of(waiting, "guest node waits", "guest nodes wait") + " for fencing", "mdi2s-shield-outline", "warning-icon")
+                : line(Count.of(guests.size(), "guest node is", "guest nodes are") + " fenced", "mdi2s-shield-check-outline", "ok-icon");
     }
 
     private Line lostNodes(List<Target> targets) {

@@ -107,6 +107,11 @@ public final class FailedOperations {
                 .flatMap(monitor -> Durations.millis(monitor.interval()));
     }
 
+    /// Returns what follows when the monitor of an instance fails; empty if it has none.
+    public static Optional<FailureResponse> monitorResponse(Facts facts, ClusterCondition before, String instance) {
+        return interval(facts, before.paths(), instance).map(interval -> before.running().problem().response(instance, MONITOR, interval));
+    }
+
     void cleanUp(String resource) {
         running = running.cleanedUp(resource);
     }
@@ -149,8 +154,7 @@ public final class FailedOperations {
     public static Map<String, String> fenced(Facts facts, ClusterCondition before, List<Event> events, Collection<String> crashed) {
         Map<String, String> fenced = new LinkedHashMap<>();
         crashed.stream().filter(before.placement()::containsKey)
-                .filter(instance -> interval(facts, before.paths(), instance).filter(
-                        interval -> before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
+                .filter(instance -> monitorResponse(facts, before, instance).equals(Optional.of(FailureResponse.FENCED)))
                 .forEach(instance -> fenced.put(before.placement().get(instance), Assignment.resource(instance)));
         for (Event event : events) {
             if (event instanceof Event.StopFails(String resource)) {

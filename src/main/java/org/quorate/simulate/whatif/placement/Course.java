@@ -18,13 +18,15 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
 
 /// The result of the placement stage: where each resource runs after some events, without times.
 ///
 /// @param fates of the instances that the cluster knows about; an unnoticed failure causes no action
-public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision, List<Fate> allFates, List<Fate> fates) {
+public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, List<GuestFencing> fencedGuests,
+                     Decision decision, List<Fate> allFates, List<Fate> fates) {
 
     /// The cluster with the events applied, before it reacts.
     public ClusterCondition before() {

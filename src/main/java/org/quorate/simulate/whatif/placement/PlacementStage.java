@@ -120,7 +120,8 @@ public final class PlacementStage {
                 .map(fate -> withCutPath(before.paths(), fate))
                 .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).map(fate -> withReasonForMove(plan, fate))
                 .toList());
-        return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
+        return new Course(events, plan, fenced, new FencedGuests(facts, plan, decision).all(), decision, fates,
+                fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
     }
 
     /// Explains a move that no failure has caused.

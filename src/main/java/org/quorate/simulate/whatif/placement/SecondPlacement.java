@@ -34,7 +34,7 @@ final class SecondPlacement {
         planned.followedBy(engine.assign(stopped, situation)).places()
                 .forEach((instance, placed) -> places.merge(instance, placed, SecondPlacement::merged));
         return places.equals(planned.places()) ? Optional.empty()
-                : Optional.of(new Decision(stopped, first.promotedIn(), first.first(), with(planned, places)));
+                : Optional.of(new Decision(first.input(), stopped, first.promotedIn(), first.first(), with(planned, places)));
     }
 
     private static boolean losesStickiness(Fate fate, Course course) {

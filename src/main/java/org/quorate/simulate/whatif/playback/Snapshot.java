@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.playback;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.CutFlow;
@@ -112,6 +114,12 @@ public final class Snapshot {
     public record Target(FencingOutcome fencing, Progress progress, long at) {
     }
 
+    /// A guest node that has to be fenced.
+    ///
+    /// @param at when that is done, or has failed for good; ms after the events
+    public record GuestTarget(GuestFencing fencing, Progress progress, long at) {
+    }
+
     /// A resource instance.
     ///
     /// @param place where it runs at this moment; empty: nowhere
@@ -182,9 +190,21 @@ public final class Snapshot {
         return isCounted() ? now.after().votes() : past.isEmpty() ? VoteState.running(VoteRules.of(facts)) : past.getLast().after().votes();
     }
 
-    /// The nodes that have to be fenced, in the order of the outcome.
+    /// The cluster nodes and remote nodes that have to be fenced, in the order of the outcome.
     public List<Target> targets() {
         return targets;
+    }
+
+    /// The guest nodes that have to be fenced, in the order of the outcome.
+    public List<GuestTarget> guestTargets() {
+        List<GuestTarget> guests = new ArrayList<>();
+        for (GuestFencing guest : now.fencedGuests()) {
+            long at = steps(Kind.FENCING).filter(step -> step.lane().names().contains(guest.label())).mapToLong(TimelineStep::typical)
+                    .max().orElse(0);
+            Progress progress = millis >= at ? Progress.SETTLED : isNoticed(lost(guest.host())) ? Progress.WAITING : Progress.UNNOTICED;
+            guests.add(new GuestTarget(guest, progress, at));
+        }
+        return guests;
     }
 
     /// Whether the cluster has planned what to do.

@@ -9,6 +9,7 @@ import org.quorate.analysis.Node;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.fencing.SelfReset;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
@@ -99,7 +100,9 @@ final class PlanningSteps {
             return "Without quorum, the DC starts no resources and fences %s.".formatted(fenced.isEmpty() ? "no nodes" : Names.listed(fenced, Prose.MOST));
         }
         List<String> parts = new ArrayList<>();
-        plan("fence %s", course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node)), parts);
+        Stream<String> stoppedGuests = course.fencedGuests().stream().filter(guest -> guest.method() == GuestFencing.Method.STOP)
+                .map(GuestFencing::label);
+        plan("fence %s", Stream.concat(course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node)), stoppedGuests), parts);
         plan(course.isStart() ? "connect to %s" : "connect to %s from another node", late.reconnected().stream(), parts);
         plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
                         && fate.turn() != Turn.MIGRATED).map(Fate::instance), parts);

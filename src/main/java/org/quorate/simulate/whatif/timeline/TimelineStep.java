@@ -64,6 +64,11 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
         return new Downtime(typical, bound, isPartial).brief();
     }
 
+    /// Whether it shows the fencing of guest nodes, which needs no fence device of its own.
+    public boolean isGuestFencing() {
+        return kind == Kind.FENCING && lane.subject() == Lane.Subject.GUESTS;
+    }
+
     public String label() {
         return words.get().label();
     }

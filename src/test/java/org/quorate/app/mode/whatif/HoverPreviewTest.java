@@ -121,7 +121,7 @@ class HoverPreviewTest {
         assertThat(sentence(robot)).isEqualTo("rack-b fails: computing…");
         assertThat(drawn(robot)).isEqualTo("cluster node node2");
         answer();
-        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, backup-2 stays stopped");
+        assertThat(sentence(robot)).isEqualTo("rack-b fails: quorum kept, 2 nodes fenced, 1 guest node fenced, backup-2 stays stopped");
         assertThat(drawn(robot)).startsWith("cluster node node2, predicted: fenced by watchdog");
         robot.moveTo(canvas.localToScreen(3, 3));
         Frames.pass();

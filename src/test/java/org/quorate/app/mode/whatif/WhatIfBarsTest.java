@@ -128,7 +128,7 @@ class WhatIfBarsTest {
         robot.clickOn(bar(robot, "Fencing of node2 fails"));
         assertThat(text(robot, "#timeline-time")).isEqualTo("1:39");
         assertThat(text(robot, "#timeline-words")).startsWith("Fencing of node2 fails with level 1 (the BMC of node2 is down)");
-        assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 15 · Ends at about ").contains("stonith-timeout");
+        assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 16 · Ends at about ").contains("stonith-timeout");
         assertThat(bar(robot, "Fencing of node2 fails").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("now"));
         Bounds lanes = robot.lookup("#timeline-lanes").query().localToScreen(robot.lookup("#timeline-lanes").query().getBoundsInLocal());
         robot.clickOn(lanes.getMaxX() - 5, lanes.getMinY() + 10);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
@@ -45,7 +46,9 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
             rows.add(new Verdict(Sign.ERROR, Names.listed(unclean, MOST_REASONS) + Count.form(unclean.size(), " stays", " stay") + " unclean",
                     List.of("The fencing that was pending as found cannot succeed.")));
         }
-        if (snapshot.isCounted() && snapshot.targets().isEmpty() && (unclean.isEmpty() || !outcome.isQuorate())) {
+        // The lab does not observe the fencing of guest nodes.
+        boolean mayFenceGuest = snapshot.isObserved() ? facts.nodes().of(Node.Kind.GUEST).findAny().isPresent() : !outcome.fencedGuests().isEmpty();
+        if (snapshot.isCounted() && snapshot.targets().isEmpty() && !mayFenceGuest && (unclean.isEmpty() || !outcome.isQuorate())) {
             rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, FoundState.shown(facts).filter(found -> !found.fencing().isEmpty()).isPresent()
                     ? "No further node needs fencing" : "No node needs fencing", List.of())
                     : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));

@@ -11,7 +11,9 @@ import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.explain.SimilarResults;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.GuestFencing;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.GuestTarget;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Target;
 import org.quorate.text.Folds;
@@ -34,7 +36,25 @@ final class Fences {
                 rows.addAll(folding.similar(targets, "node", target -> target.fencing().node(), target -> verdict(snapshot, target)));
             }
         }
+        for (List<GuestTarget> similar : Folds.of(snapshot.guestTargets(), guest -> List.of(similarity.key(guest.fencing()), guest.progress()))) {
+            rows.addAll(folding.similar(similar, "node", guest -> guest.fencing().label(), guest -> verdict(snapshot, guest)));
+        }
         return rows;
+    }
+
+    private static Verdict verdict(Snapshot snapshot, GuestTarget target) {
+        GuestFencing guest = target.fencing();
+        String at = StandingsReading.clock(snapshot.since() + target.at());
+        List<String> lines = List.of(Sentence.capitalised(guest.how()));
+        if (target.progress() == Progress.UNNOTICED) {
+            return new Verdict(Sign.WAITING, guest.label() + " is lost; not detected yet", List.of());
+        } else if (target.progress() == Progress.WAITING) {
+            return new Verdict(Sign.WAITING, "%s waits for fencing until %s".formatted(guest.label(), at), lines);
+        } else if (!guest.isPossible()) {
+            return new Verdict(Sign.ERROR, guest.label() + " cannot be fenced", lines);
+        }
+        Sign sign = guest.method() == GuestFencing.Method.ASSUMED ? Sign.WARNING : Sign.OK;
+        return new Verdict(sign, "%s is fenced at %s".formatted(guest.label(), at), lines);
     }
 
     private static Verdict verdict(Snapshot snapshot, Target target) {

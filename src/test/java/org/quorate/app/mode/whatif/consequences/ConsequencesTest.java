@@ -89,6 +89,16 @@ class ConsequencesTest {
     }
 
     @Test
+    void aCrashedGuestIsFencedByStoppingItsVm() throws UnclearEventException {
+        Design design = template("three-node-remotes-guests");
+        List<Row> rows = rows(design, END, "crash:vm-guest2");
+
+        assertThat(verdict(rows, "guest2 is fenced at 0:06").lines()).containsExactly("By stopping vm-guest2 on node1");
+        assertThat(all(rows, Verdict.class)).extracting(Verdict::text).doesNotContain("No node needs fencing");
+        assertThat(verdict(rows(design, 0, "crash:vm-guest2"), "guest2 is lost; not detected yet").sign()).isEqualTo(Sign.WAITING);
+    }
+
+    @Test
     void aLostBundleReplicaIsOneRow() throws IOException, UnusableFileException, UnclearEventException {
         String cib = Files.readString(Path.of("src/test/resources/cib-examples/04-bundles.xml"));
         Facts facts = Facts.of(Importer.read(List.of(new NamedText("cib.xml", cib)), false).design().topology());
@@ -100,7 +110,7 @@ class ConsequencesTest {
         assertThat(all(rows, Row.Instance.class)).filteredOn(row -> row.sign() == Sign.LOST).extracting(Row.Instance::name)
                 .containsExactly(replica);
         assertThat(verdict(rows, "no service is interrupted").lines()).contains("b-http: 2 of 3 keep running.");
-        assertThat(outcomes.getLast().timeline()).filteredOn(step -> step.text().contains("b-http")).hasSize(2)
+        assertThat(outcomes.getLast().timeline()).filteredOn(step -> step.text().contains("b-http")).hasSize(3)
                 .allSatisfy(step -> assertThat(step.text()).contains(replica).doesNotContain("b-http-"));
     }
 
@@ -292,7 +302,8 @@ class ConsequencesTest {
                 row -> assertThat(row.spoken()).startsWith("node3 is fenced"),
                 row -> assertThat(row.spoken()).startsWith("remote2 is fenced"),
                 row -> assertThat(row.spoken()).startsWith("and 9 similar nodes: remote6, "));
-        assertThat(all(rows(end, true), Verdict.class)).filteredOn(row -> row.text().contains("is fenced")).hasSize(11);
+        assertThat(all(rows(end, true), Verdict.class)).filteredOn(row -> row.text().contains("is fenced")).as("11 nodes and 4 guests")
+                .hasSize(15);
     }
 
     @Test
