@@ -42,7 +42,8 @@ public record Question(Form form, List<String> choices, List<String> right, bool
             case NOTICED, SETTLED -> new Question(Form.ONE, times(answer), answer, false);
             case ORDER -> new Question(Form.ORDER, answer.stream().sorted().toList(), answer, false);
             case GOES_ON -> named(Form.SEVERAL, facts.nodes().clusterNodes().stream().map(Node::name), "None of them", answer);
-            case FENCED, UNFENCEABLE -> named(Form.SEVERAL, facts.nodes().all().stream().map(Node::name), "None of them", answer);
+            case FENCED, UNFENCEABLE -> named(Form.SEVERAL,
+                    facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).map(Node::name), "None of them", answer);
             case RUNS -> named(answer.size() > 1 ? Form.SEVERAL : Form.ONE,
                     Stream.concat(facts.nodes().all().stream().map(Node::name), opaque(facts)), "Nowhere", answer);
         };

@@ -34,7 +34,7 @@ class LearnCommandTest {
 
     @Test
     void listsPrintsAndStarts() {
-        assertThat(Answer.to("learn").out()).contains("04  No recovery without fencing").hasLineCount(14);
+        assertThat(Answer.to("learn").out()).contains("04  No recovery without fencing").hasLineCount(15);
         assertThat(Answer.to("learn", "1").out()).contains("Question 1: web runs on node1", "Task: Change the constraint web-on-node1")
                 .isEqualTo(Answer.to("learn", "Read a cluster").out()).isEqualTo(Answer.to("learn", LESSON.toString()).out());
         String mine = folder.resolve("mine.yaml").toString();

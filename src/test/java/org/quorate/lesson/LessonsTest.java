@@ -60,7 +60,7 @@ class LessonsTest {
 
     @Test
     void theyAreInOrder() {
-        assertThat(Lessons.all()).extracting(LessonFolder::name).hasSize(14).isSorted().first().isEqualTo("01-read-a-cluster");
+        assertThat(Lessons.all()).extracting(LessonFolder::name).hasSize(15).isSorted().first().isEqualTo("01-read-a-cluster");
     }
 
     @ParameterizedTest
