@@ -17,7 +17,8 @@ steps:
   - read: >
       shop is a guest node: a virtual machine (VM) in which the cluster runs resources, here the web server web. The resource vm-shop
       starts and stops that VM on its host, node1. A guest node that no longer answers may still write data. The cluster must therefore
-      fence it, which means to make sure that it is off. No fence device targets shop: the cluster stops vm-shop instead.
+      fence it, which means to make sure that it is off. A fence device powers off a host, but none targets shop. The
+      cluster stops vm-shop instead.
   - ask: shop crashes. Put the events in order. The DC is the cluster node that plans each recovery.
     play: The guest crashes
     answer: order
@@ -38,8 +39,8 @@ steps:
     play: The VM cannot be stopped
     answer: fenced
     then: >
-      A fence device powers off {answer}. The VM is not stopped and its host is not fenced, so the cluster cannot fence shop. It must assume
-      that web may still write data. web stays down until an administrator cleans up the failure.
+      The answer is {answer}. The VM is not stopped and its host is not fenced, so the cluster cannot fence shop. It must assume that
+      web may still write data. web stays down until an administrator cleans up the failure.
   - solve: >
       Make the cluster fence node1 and recover web if vm-shop cannot be stopped. web must also recover if node1 fails. If shop only
       crashes, node1 must keep running.
@@ -47,8 +48,8 @@ steps:
 goals: {have: {guest node: [shop]}}
 lock: [web, web-in-shop]
 hints:
-  - Select the VM shop. The inspector shows its resource, vm-shop, with its operations.
-  - Set on-fail of the stop operation to fence, or remove the option.
+  - Read the finding about vm-shop in the Findings panel.
+  - Remove on-fail=block from the stop operation of vm-shop. The fix of that finding does this for you.
 end: >
   The cluster fences a guest node by stopping its VM. If the host is lost or the stop fails, it fences the host instead, which also
   stops everything else on that host. So every host of a guest node needs a fence device, and the stop of a VM needs enough time.

@@ -39,6 +39,13 @@ class QuestionTest {
     }
 
     @Test
+    void aQuestionAboutFenceDevicesOffersNoGuestNode() throws Exception {
+        Question question = question("15", 1);
+        assertThat(question.choices()).containsExactly("node1", "node2", "node3", "None of them");
+        assertThat(question.right()).containsExactly("node1");
+    }
+
+    @Test
     void nowhereIsAnAnswerOfItsOwn() throws Exception {
         Question question = question("1", 0);
         assertThat(question.choices()).containsExactly("node1", "node2", "node3", "Nowhere");

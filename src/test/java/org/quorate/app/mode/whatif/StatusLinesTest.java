@@ -34,6 +34,14 @@ class StatusLinesTest {
     }
 
     @Test
+    void aGuestNodeCountsAsFencedOrNot() {
+        Designs designs = Designs.cluster().hosts(3).fenceEach().guest("vm1", "guest1").operation("vm1", "monitor", "10s", "timeout", "30s");
+
+        assertThat(texts(designs.design(), "crash:vm1")).contains("1 guest node is fenced");
+        assertThat(texts(designs.property("stonith-enabled", "false").design(), "stop-fails:vm1")).contains("1 guest node cannot be fenced");
+    }
+
+    @Test
     void nothingIsGreenWithoutQuorum() {
         Map.of("suicide", "error-icon", "stop", "warning-icon").forEach((policy, style) -> {
             Design design = Designs.cluster().hosts(3).fenceEach().property("no-quorum-policy", policy).design();
