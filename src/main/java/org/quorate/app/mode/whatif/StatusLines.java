@@ -95,7 +95,8 @@ final class StatusLines {
         if (stuck > 0) {
             return line(Count.of(stuck, "guest node") + " cannot be fenced", "mdi2s-shield-off-outline", "error-icon");
         }
-        return waiting > 0 ? line(Count.of(waiting, "guest node waits", "guest nodes wait") + " for fencing", "mdi2s-shield-outline", "warning-icon")
+        return waiting > 0
+                ? line(Count.of(waiting, "guest node waits", "guest nodes wait") + " for fencing", "mdi2s-shield-outline", "warning-icon")
                 : line(Count.of(guests.size(), "guest node is", "guest nodes are") + " fenced", "mdi2s-shield-check-outline", "ok-icon");
     }
 

@@ -102,7 +102,8 @@ final class PlanningSteps {
         List<String> parts = new ArrayList<>();
         Stream<String> stoppedGuests = course.fencedGuests().stream().filter(guest -> guest.method() == GuestFencing.Method.STOP)
                 .map(GuestFencing::label);
-        plan("fence %s", Stream.concat(course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node)), stoppedGuests), parts);
+        Stream<String> targets = course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node));
+        plan("fence %s", Stream.concat(targets, stoppedGuests), parts);
         plan(course.isStart() ? "connect to %s" : "connect to %s from another node", late.reconnected().stream(), parts);
         plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
                         && fate.turn() != Turn.MIGRATED).map(Fate::instance), parts);

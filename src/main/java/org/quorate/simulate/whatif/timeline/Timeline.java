@@ -59,8 +59,9 @@ public final class Timeline {
         ReconnectionWaits waits = new ReconnectionWaits(facts, course);
         Transitions.Result transitions =
                 new Transitions(facts, course, new FencingSteps(facts, order), actions, late, waits).run(planning.end());
-        List<TimelineStep> others = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
-                        ClientSteps.after(facts, actions)).flatMap(List::stream).map(timeouts::afterAttempts)
+        List<TimelineStep> others = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(),
+                        recovery.steps(actions, course), ClientSteps.after(facts, actions))
+                .flatMap(List::stream).map(timeouts::afterAttempts)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         List<TimelineStep> following = new GuestFencingSteps(course.fencedGuests(), others, actions, planning.end()).merged();
         Supplier<String> end = () -> course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),

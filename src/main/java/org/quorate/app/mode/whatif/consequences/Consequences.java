@@ -47,7 +47,8 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
                     List.of("The fencing that was pending as found cannot succeed.")));
         }
         // The lab does not observe the fencing of guest nodes.
-        boolean mayFenceGuest = snapshot.isObserved() ? facts.nodes().of(Node.Kind.GUEST).findAny().isPresent() : !outcome.fencedGuests().isEmpty();
+        boolean mayFenceGuest = snapshot.isObserved() ? facts.nodes().of(Node.Kind.GUEST).findAny().isPresent()
+                : !outcome.fencedGuests().isEmpty();
         if (snapshot.isCounted() && snapshot.targets().isEmpty() && !mayFenceGuest && (unclean.isEmpty() || !outcome.isQuorate())) {
             rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, FoundState.shown(facts).filter(found -> !found.fencing().isEmpty()).isPresent()
                     ? "No further node needs fencing" : "No node needs fencing", List.of())

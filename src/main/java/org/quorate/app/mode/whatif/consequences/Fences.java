@@ -36,7 +36,8 @@ final class Fences {
                 rows.addAll(folding.similar(targets, "node", target -> target.fencing().node(), target -> verdict(snapshot, target)));
             }
         }
-        for (List<GuestTarget> similar : Folds.of(snapshot.guestTargets(), guest -> List.of(similarity.key(guest.fencing()), guest.progress()))) {
+        for (List<GuestTarget> similar : Folds.of(snapshot.guestTargets(),
+                guest -> List.of(similarity.key(guest.fencing()), guest.progress()))) {
             rows.addAll(folding.similar(similar, "node", guest -> guest.fencing().label(), guest -> verdict(snapshot, guest)));
         }
         return rows;
