@@ -75,6 +75,9 @@ final class Excerpt {
                 (
                 set -e; trap 'echo "A command failed. Do not apply work.xml." >&2' ERR""");
         text.lines(RepeatableSteps.FUNCTIONS);
+        if (!options.needs().isEmpty()) {
+            text.comment("Objects that the selection only needs are created if they are missing. Their values are not compared.");
+        }
         new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList()).write(cib, text);
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.agents.RuntimeWriters;
+import org.quorate.analysis.Resources;
 import org.quorate.cib.XmlElement;
+import org.quorate.designfile.OperationsByAgent;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.cib.CibElements;
@@ -21,14 +23,17 @@ import org.quorate.export.pcs.command.Step;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
 
 /// Writes the start of an [Excerpt], which fails if a selected object exists with other values than the design states.
 /// Its messages have only values of the design, so they cannot show a secret of the cluster.
@@ -43,15 +48,15 @@ final class ExistingObjectCheck {
                     [ -z "$differs" ] || { echo "Use the change script of: quorate diff CIB DESIGN --format pcs" >&2; false; }""";
 
     private final Topology topology;
-    private final ExportOptions options;
     private final RuntimeWriters writers;
     private final Set<ElementId> written = new HashSet<>();
+    /// The objects that the user has chosen, and the resources inside them.
+    private final Set<ElementId> chosen = new HashSet<>();
     private final Set<ElementId> writtenAsXml = new HashSet<>();
 
     /// @param steps those of the excerpt
     ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps) {
         this.topology = topology;
-        this.options = options;
         writers = new RuntimeWriters(topology);
         for (Step step : steps) {
             written.addAll(step.from());
@@ -59,13 +64,32 @@ final class ExistingObjectCheck {
                 writtenAsXml.addAll(step.from());
             }
         }
+        for (ElementId id : written) {
+            if (options.select().isEmpty() || (options.select().contains(id) && !options.needs().contains(id))) {
+                topology.find(id).ifPresent(this::choose);
+            }
+        }
+    }
+
+    private void choose(Element element) {
+        if (chosen.add(element.id()) && element instanceof Resource resource) {
+            Resources.children(resource).forEach(name -> topology.named(Resource.class, name).ifPresent(this::choose));
+        }
+    }
+
+    /// Returns the objects of a design in their exported form, without the operations that they get by default.
+    static CibElements stated(Design design, Design exported) {
+        Set<ElementId> unstated = OperationsByAgent.unstated(design.topology());
+        List<Primitive> plain = exported.topology().all(Primitive.class).filter(each -> unstated.contains(each.id()))
+                .map(each -> each.withOperationSet(Operations.NONE)).toList();
+        return CibElements.of(Edit.put("", plain).apply(exported), ExportOptions.DEFAULT);
     }
 
     void write(CibElements cib, ScriptText text) {
         List<String> lines = new ArrayList<>();
         // A node always exists, and the commands set its values.
         for (XmlElement xml : cib.root().all().filter(each -> !each.name().equals("node") && each.attribute("id").isPresent()).toList()) {
-            cib.origin().apply(xml).filter(written::contains).flatMap(topology::find)
+            cib.origin().apply(xml).filter(id -> written.contains(id) || chosen.contains(id)).flatMap(topology::find)
                     .ifPresent(element -> lines.addAll(comparison(element, xml)));
         }
         if (!lines.isEmpty()) {
@@ -78,10 +102,8 @@ final class ExistingObjectCheck {
     }
 
     private List<String> comparison(Element element, XmlElement xml) {
-        boolean isSelected = (options.select().isEmpty() || options.select().contains(element.id())) && !options.needs().contains(element
-                .id());
         List<StatedValue> values = new ArrayList<>(devicesOrSetMembers(element));
-        if (isSelected && !(element instanceof FencingLevel)) {
+        if (chosen.contains(element.id()) && !(element instanceof FencingLevel)) {
             values.addAll(StatedValues.of(xml, (tag, name) -> isSetAtRunTime(element, tag, name)));
             values.addAll(members(element));
         }

@@ -50,8 +50,8 @@ public final class PcsExporter implements Exporter {
         PcsPlan plan = plan(adapted.design(), version, Stream.concat(gaps.stream(), adapted.leftOut().stream()).toList());
         boolean embedsCib = embedsCib(options);
         if (options.isPartial()) {
-            CibElements cib = CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT);
-            return new Excerpt(plan, version, options).render(exported, cib, InitialDefaults.areReplaced(design, options));
+            CibElements stated = ExistingObjectCheck.stated(design, adapted.design().withTopology(exported));
+            return new Excerpt(plan, version, options).render(exported, stated, InitialDefaults.areReplaced(design, options));
         }
         List<String> refusals = new ArrayList<>(options.target().isPresent() ? List.of() : UnknownPlatform.warnings(design.topology()));
         refusals.addAll(PcsRefusals.of(exported, plan.parts(), embedsCib ? "pcs would refuse" : PcsRefusals.WILL_REFUSE));

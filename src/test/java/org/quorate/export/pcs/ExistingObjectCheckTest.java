@@ -84,6 +84,7 @@ class ExistingObjectCheckTest {
             pair    | value="8"                | value="80"                | group pair        | meta priority=8
             pair    | (?s)id="a"(.*?)id="b"    | id="b"$1id="a"            | group pair        | b after a
             workers | id="worker"              | id="other"                | clone workers     | resource worker
+            pair    | (id="a".*type=)"Dummy"   | $1"Stateful"              | resource a        | type=Dummy
             bmc     | 192.0.2.1                | 192.0.2.2                 | resource bmc      | ip=192.0.2.1
             far     | 192.0.2.9                | 192.0.2.2                 | resource far      | server=192.0.2.9
             vm      | value="guest"            | value="other"             | resource vm       | meta remote-node=guest
@@ -112,6 +113,7 @@ class ExistingObjectCheckTest {
             app   | in-the-clear              | changed
             app   | timeout="2min"            | timeout="120"
             app   | interval="60s"            | interval="1m" on-fail="block"
+            a     | timeout="20s"             | timeout="90s"
             bmc   | QUORATE-SECRET\\(bmc\\)   | real
             vm    | value="1024"              | value="4096"
             later | then="app"                | then="app" first-action="start" kind="Mandatory"
