@@ -60,8 +60,9 @@ final class MergeCommand implements Callable<Integer> {
                     files.readDesign(theirs));
             if (merge.conflicts().isEmpty()) {
                 String text = merge.text(Side.OURS);
-                List<String> clashes = clashes(DesignText.parse("the merged design", text).design(), merge.sides());
-                write(text);
+                DesignText.Parsed merged = DesignText.parse("the merged design", text);
+                List<String> clashes = clashes(merged.design(), merge.sides());
+                write(merge.areSidesFormatted() ? DesignText.format(merged) : text);
                 clashes.forEach(
                         clash -> streams.err().println(Terminal.line("The merge introduces an error that neither version has: " + clash)));
                 return clashes.isEmpty() ? ExitCode.FINE : ExitCode.FOUND;

@@ -222,6 +222,11 @@ public final class DesignMerge {
                 .filter(path -> written.stream().noneMatch(path::overlaps)).toList();
     }
 
+    /// Whether both versions pass `format --check`, so that the result must too.
+    public boolean areSidesFormatted() {
+        return Stream.of(ours, theirs).allMatch(side -> DesignText.format(side).equals(side.comments().text()));
+    }
+
     /// Our text with what they have changed, and the comments of both.
     ///
     /// @param side whose word counts in a conflict

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 
 /// Two people have worked on one design.
 class MergeCommandTest {
@@ -52,6 +54,22 @@ class MergeCommandTest {
         assertThat(merge(BASE.replace("[address]", "[address, web]"), BASE.replace("[address]", "[address, db]")).code()).isZero();
         assertThat(ours).hasContent(BASE.replace("[address]", "[address, web, db]"));
         assertThat(folder).as("git has what was there").isDirectoryNotContaining(file -> file.toString().endsWith(".bak"));
+    }
+
+    @Test
+    void theMergeOfFormattedVersionsIsFormatted() throws Exception {
+        String first = "w".repeat(45);
+        String second = "d".repeat(45);
+        String base = BASE.replace("primitive: web", "primitive: " + first).replace("primitive: db", "primitive: " + second);
+        Files.writeString(folder.resolve("base"), formatted(base));
+
+        assertThat(merge(formatted(base.replace("[address]", "[address, " + first + "]")),
+                formatted(base.replace("[address]", "[address, " + second + "]"))).code()).isZero();
+        assertThat(CommandsTest.run("format", "--check", ours.toString()).code()).isZero();
+    }
+
+    private static String formatted(String text) throws UnusableFileException {
+        return DesignText.format(DesignText.parse("design.yaml", text));
     }
 
     @Test
