@@ -204,8 +204,7 @@ final class SweepText {
         if (facts.fencing().isEnabled()) {
             fencing.unfenceable().ifPresent(warnings::add);
         } else {
-            warnings.add("Fencing is disabled. An isolated node may keep running resources that start elsewhere, which corrupts data. "
-                    + "These results do not count that risk.");
+            warnings.add("Fencing is disabled. An isolated node may keep running resources that start elsewhere, which corrupts data.");
         }
         Services.of(facts).neverRunning(whatIf.running()).ifPresent(warnings::add);
         return warnings;

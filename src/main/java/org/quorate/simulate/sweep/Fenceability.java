@@ -111,7 +111,7 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
     /// States once for all nodes which hardware data is missing, and the condition that follows from it.
     public Optional<String> missingFact() {
         Stream<FencingMatrix.Way> possible =
-                matrix.byDevice().flatMap(row -> row.possible().stream());
+                matrix.byDevice().filter(FencingMatrix.ByDevice::enabled).flatMap(row -> row.possible().stream());
         List<String> lacking = NodeFenceability.unknown(possible.map(FencingMatrix.Way::verdict).toList());
         return lacking.isEmpty() ? Optional.empty()
                 : Optional.of("The design does not specify the %s of the fence devices. Fencing works only if they stay available."

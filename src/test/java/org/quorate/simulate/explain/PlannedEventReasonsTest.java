@@ -87,6 +87,13 @@ class PlannedEventReasonsTest {
     }
 
     @Test
+    void aResourceThatReturnsNamesTheMove() throws UnusableFileException, UnclearEventException {
+        Facts facts = facts("  constraints: [{location: home, resource: web, node: node1, score: 200}]\n");
+
+        assertThat(reasons(facts, after(facts, "move:web@node3"))).contains("returns from node3 when the move is cleared");
+    }
+
+    @Test
     void aFailedStartRemainsAFailureDuringAMove() throws UnusableFileException, UnclearEventException {
         Facts facts = facts("");
         Outcome outcome = after(facts, "start-fails:web@node1", "move:web@node3");

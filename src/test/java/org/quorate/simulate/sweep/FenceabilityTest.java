@@ -45,6 +45,11 @@ class FenceabilityTest {
     }
 
     @Test
+    void disabledFencingHasNoCondition() {
+        assertThat(of(Designs.cluster().hosts(3).fenceEach().property("stonith-enabled", "false")).missingFact()).isEmpty();
+    }
+
+    @Test
     void aNodeWithoutADeviceIsNamedAndDecides() {
         Fenceability answer = of(Designs.cluster().nodes(3).fenceEach().remote("r1"));
 

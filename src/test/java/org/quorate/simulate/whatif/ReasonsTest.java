@@ -35,7 +35,8 @@ class ReasonsTest {
                 new FateReason.NotRejoined("node1", "it is registered"),
                 new FateReason.Recovered(), new FateReason.Unnoticed(Optional.empty()),
                 new FateReason.LeftBlocked(), new FateReason.LossIgnored("remote1", "block"), new FateReason.MachineDead(),
-                new FateReason.MachineUnreachable(), new FateReason.MachineRestarted("guest1"), new FateReason.NeededStartsAnew("dlm"),
+                new FateReason.MachineUnreachable(), new FateReason.MachineRestarted("guest1"), new FateReason.MovedBack("node2"),
+                new FateReason.NeededStartsAnew("dlm"),
                 new FateReason.TakenAlong("web"),
                 new FateReason.StoppedByHolder("node1"),
                 new FateReason.NodeGone("it.example", FateReason.Absence.GONE),
@@ -46,7 +47,7 @@ class ReasonsTest {
         assertThat(all).extracting(FateReason::word).containsExactly("banned", "no-path", "nowhere-left", "no-cluster-node", "no-quorum",
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
                 "started-in-vain", "timed-out", "not-rejoined", "recovered", "unnoticed", "left-blocked", "loss-ignored", "machine-dead",
-                "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
+                "machine-unreachable", "machine-restarted", "moved-back", "needed-starts-anew", "taken-along",
                 "stopped-by-holder", "node-gone", "score", "clone-runs-on", "takes-over", "promoted-elsewhere");
         assertThat(all).extracting(FateReason::text).doesNotHaveDuplicates()
                 .contains("the partition has no quorum, so its nodes are fenced", "node1 is down; 3 other instances continue");

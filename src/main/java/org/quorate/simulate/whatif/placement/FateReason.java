@@ -112,6 +112,10 @@ public sealed interface FateReason {
     record MachineRestarted(String node) implements FateReason {
     }
 
+    /// A requested move takes it to a node, and it returns when the move's constraint is cleared.
+    record MovedBack(String node) implements FateReason {
+    }
+
     /// Something that it is ordered after starts anew.
     record NeededStartsAnew(String resource) implements FateReason {
     }
@@ -184,6 +188,7 @@ public sealed interface FateReason {
             case MachineDead _ -> "machine-dead";
             case MachineUnreachable _ -> "machine-unreachable";
             case MachineRestarted _ -> "machine-restarted";
+            case MovedBack _ -> "moved-back";
             case NeededStartsAnew _ -> "needed-starts-anew";
             case TakenAlong _ -> "taken-along";
             case StoppedByHolder _ -> "stopped-by-holder";
@@ -238,6 +243,7 @@ public sealed interface FateReason {
             case MachineDead _ -> Phrase.of("the host or VM is down");
             case MachineUnreachable _ -> Phrase.of("the host or VM is unreachable");
             case MachineRestarted(String node) -> Phrase.of("%s restarts", node);
+            case MovedBack(String node) -> Phrase.of("returns from %s when the move is cleared", node);
             case NeededStartsAnew(String resource) -> Phrase.of("%s restarts and is ordered first", resource);
             case TakenAlong(String resource) -> Phrase.of("colocated with %s, which has failed", resource);
             case StoppedByHolder(String holder) -> Phrase.of("%s held the remote connection and has lost quorum", holder);

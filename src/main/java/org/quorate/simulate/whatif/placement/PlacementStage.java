@@ -11,6 +11,7 @@ import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.GuestFencingLoop;
 import org.quorate.simulate.schedule.PathLimits;
+import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Event;
@@ -119,7 +120,7 @@ public final class PlacementStage {
         List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate))
                 .map(fate -> withCutPath(before.paths(), fate))
                 .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).map(fate -> withReasonForMove(plan, fate))
-                .toList());
+                .map(fate -> withReasonForReturn(events, decision, fate)).toList());
         return new Course(events, plan, fenced, new FencedGuests(facts, plan, decision).all(), decision, fates,
                 fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
     }
@@ -136,6 +137,16 @@ public final class PlacementStage {
                 : situation.stuck().contains(node) ? new FateReason.NodeGone(node, FateReason.Absence.APART)
                 : situation.failing().contains(fate.instance()) ? new FateReason.Recovered() : new FateReason.Outscored();
         return fate.with(fate.turn(), Optional.of(reason), fate.role());
+    }
+
+    /// Explains the interruption of a resource that a requested move takes away only for one transition.
+    private static Fate withReasonForReturn(List<Event> events, Decision decision, Fate fate) {
+        if (fate.turn() != Turn.RESTARTED || events.stream().noneMatch(Event.Move.class::isInstance)) {
+            return fate;
+        }
+        Optional<String> visited = Optional.ofNullable(decision.first().place(fate.instance())).flatMap(Placed::runsOn);
+        return visited.isEmpty() || visited.equals(fate.to()) ? fate
+                : fate.with(fate.turn(), Optional.of(new FateReason.MovedBack(visited.get())), fate.role());
     }
 
     /// Marks the lost parts of each bundle replica whose container is lost.
