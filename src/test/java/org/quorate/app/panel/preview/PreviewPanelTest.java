@@ -183,12 +183,12 @@ class PreviewPanelTest {
 
     @Test
     void aPartOfItComesWithWhatItNeeds(TestWindow window) throws Exception {
-        window.open(Designs.cluster().nodes(2).resource("db").resource("web").resource("other").order("db", "web").design());
+        window.open(Designs.cluster().nodes(2).resource("db").resource("web").resource("unrelated").order("db", "web").design());
         window.openPanel("export");
-        Frames.until(() -> script(window).contains("other"));
+        Frames.until(() -> script(window).contains("unrelated"));
         window.select(Designs.id("web"));
         window.fire("#export-part");
-        Frames.until(() -> !script(window).contains("other"));
+        Frames.until(() -> !script(window).contains("unrelated"));
         assertThat(script(window)).contains("resource create", "db", "web", "ord-db-web");
         assertThat(window.labels("#export-complete")).singleElement().asString().contains("only the selected objects");
         window.fire("#export-part");
@@ -212,7 +212,7 @@ class PreviewPanelTest {
 
     @Test
     void itCautionsAsTheCommandDoes(TestWindow window) throws Exception {
-        window.open(Designs.cluster().nodes(2).resource("web").resource("other").design());
+        window.open(Designs.cluster().nodes(2).resource("web").resource("unrelated").design());
         window.openPanel("export");
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Label caution = window.lookup("#export-caution").queryAs(Label.class);
@@ -229,7 +229,7 @@ class PreviewPanelTest {
 
         window.select(Designs.id("web"));
         window.fire("#export-part");
-        Frames.until(() -> !script(window).contains("other"));
+        Frames.until(() -> !script(window).contains("unrelated"));
         assertThat(caution.getText()).contains("merges by ID and removes nothing");
     }
 
