@@ -350,8 +350,9 @@ public final class FenceAvailability {
     }
 
     private Verdict withoutWrongTarget(FencingMatrix.Cell cell, Node node) {
-        return cell.verdict().isPossible() ? cell.verdict() : fencing.device(cell.device()).flatMap(device -> paths.wrongTarget(device, node))
-                .map(reason -> cell.verdict().without(reason.cause())).orElse(cell.verdict());
+        return cell.verdict().isPossible() ? cell.verdict()
+                : fencing.device(cell.device()).flatMap(device -> paths.wrongTarget(device, node))
+                        .map(reason -> cell.verdict().without(reason.cause())).orElse(cell.verdict());
     }
 
     private Use use(String name, Node target) {

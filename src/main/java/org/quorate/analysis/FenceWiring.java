@@ -157,7 +157,8 @@ public final class FenceWiring {
 
     /// Returns the other node whose name a device receives to fence a node, unless that is also the name of the node's own machine.
     public Optional<Node> otherNodeAsPlug(FenceDevice device, Node node) {
-        boolean takesNames = device.agent() == FenceAgent.HYPERVISOR || device.agent() == FenceAgent.CHASSIS || device.agent() == FenceAgent.SBD;
+        boolean takesNames = device.agent() == FenceAgent.HYPERVISOR || device.agent() == FenceAgent.CHASSIS
+                || device.agent() == FenceAgent.SBD;
         return onlyPlug(device, node).filter(_ -> takesNames && stoppedMachine(device, node).isEmpty()).flatMap(nodes::find)
                 .filter(other -> !other.equals(node));
     }

@@ -356,6 +356,8 @@ class FenceEffectTest {
                 + "{location: b, resource: vm1, node: n1, score: 50}]\n");
         assertThat(twice(design(text), "fail:n1")).containsExactly("app");
         assertThat(twice(design(text), "crash:vm1")).containsExactly("app");
+        Outcome crash = after(design(text), "crash:vm1");
+        assertThat(crash.miss(crash.fencedGuests().getFirst())).isPresent();
         assertThat(fenceability(text, "g1").assurance()).isEqualTo(Assurance.IMPOSSIBLE);
         assertCured(text, "n1");
     }

@@ -31,6 +31,7 @@ import org.quorate.text.Names;
 /// Prints the tables of one outcome: resources, fencing and timeline.
 record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextOutput out) {
 
+    private static final String INEFFECTIVE = ", INEFFECTIVE";
     private static final String NONE = "-";
 
     void print() {
@@ -105,12 +106,14 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
             boolean misses = outcome.miss(each).isPresent();
             table.row(each.possible() && !misses && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(),
-                    method(each) + (misses ? ", INEFFECTIVE" : ""), failures);
+                    method(each) + (misses ? INEFFECTIVE : ""), failures);
             Folds.others(similar, "node", FencingOutcome::node).ifPresent(table::more);
         }
         for (List<GuestFencing> similar : out.folded(outcome.fencedGuests(), similarity()::key)) {
             GuestFencing guest = similar.getFirst();
-            table.row(guest.isPossible() ? Style.PLAIN : Style.BAD, guest.label(), method(guest), guest.isPossible() ? NONE : guest.how());
+            boolean misses = outcome.miss(guest).isPresent();
+            table.row(guest.isPossible() && !misses ? Style.PLAIN : Style.BAD, guest.label(), method(guest) + (misses ? INEFFECTIVE : ""),
+                    guest.isPossible() ? NONE : guest.how());
             Folds.others(similar, "node", GuestFencing::label).ifPresent(table::more);
         }
         table.print(out);

@@ -35,7 +35,7 @@ public record SimilarResults(Facts facts, Outcome outcome) {
 
     /// Returns a key that is equal for guest nodes that are fenced in the same way.
     public List<?> key(GuestFencing guest) {
-        return List.of(guest.method());
+        return List.of(outcome.miss(guest).isPresent(), guest.method());
     }
 
     /// Puts the resources that stay down first, services before the VMs of guest nodes, and longer downtimes before shorter ones.

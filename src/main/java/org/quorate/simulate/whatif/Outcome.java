@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -86,8 +87,18 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
 
     /// Returns why the fencing of a node does not stop it from writing, although it reports success.
     public Optional<String> miss(FencingOutcome fencing) {
-        return warnings.stream().flatMap(warning -> warning instanceof Warning.FencingMissed missed
-                && missed.nodes().contains(fencing.node()) ? Stream.of(missed.reason()) : Stream.empty()).findFirst();
+        return miss(missed -> missed.nodes().contains(fencing.node()));
+    }
+
+    /// The same for a guest node, which also keeps writing if the fencing of its host misses its VM.
+    public Optional<String> miss(GuestFencing guest) {
+        return miss(missed -> missed.nodes().contains(guest.node())
+                || (missed.nodes().contains(guest.host()) && missed.writers().contains(decision.problem().owner(guest.container()))));
+    }
+
+    private Optional<String> miss(Predicate<Warning.FencingMissed> concerns) {
+        return warnings.stream().filter(Warning.FencingMissed.class::isInstance).map(Warning.FencingMissed.class::cast).filter(concerns)
+                .map(Warning.FencingMissed::reason).findFirst();
     }
 
     public boolean isDown(Part part) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.drawing.state.StandingsReading;
@@ -54,6 +55,10 @@ final class Fences {
         } else if (!guest.isPossible()) {
             return new Verdict(Sign.ERROR, guest.label() + " cannot be fenced", lines);
         }
+        Optional<String> miss = snapshot.outcome().miss(guest);
+        if (miss.isPresent()) {
+            return missed(guest.label(), at, lines, miss.get());
+        }
         Sign sign = guest.method() == GuestFencing.Method.ASSUMED ? Sign.WARNING : Sign.OK;
         return new Verdict(sign, "%s is fenced at %s".formatted(guest.label(), at), lines);
     }
@@ -80,11 +85,15 @@ final class Fences {
         }
         Optional<String> miss = snapshot.outcome().miss(fencing);
         if (miss.isPresent()) {
-            lines.add(sentence(miss.get()));
-            return new Verdict(Sign.ERROR, "%s only counts as fenced at %s".formatted(fencing.node(), at), lines);
+            return missed(fencing.node(), at, lines, miss.get());
         }
         return fencing.possible() ? new Verdict(Sign.OK, "%s is fenced at %s".formatted(fencing.node(), at), lines)
                 : new Verdict(Sign.ERROR, fencing.node() + " cannot be fenced", lines);
+    }
+
+    private static Verdict missed(String node, String at, List<String> lines, String reason) {
+        return new Verdict(Sign.ERROR, "%s only counts as fenced at %s".formatted(node, at),
+                Stream.concat(lines.stream(), Stream.of(sentence(reason))).toList());
     }
 
     /// With a capital letter where it begins with one of our own words: a name stays as it is written.
