@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
@@ -28,12 +29,16 @@ import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Removal;
 import org.quorate.rules.Checker;
 import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.comparison.FailureHarms;
+import org.quorate.simulate.comparison.ResultComparison;
+import org.quorate.simulate.safety.ErasedFacts;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -66,6 +71,8 @@ public final class Comparison {
     private final Lazy<Judged> judgement = new Lazy<>(this::judge);
     /// A script needs no failures, so they are simulated on demand.
     private final Lazy<Impact> impact = new Lazy<>(this::simulate);
+    /// The later design with the facts that only the earlier one states.
+    private final Lazy<Restored> restored = new Lazy<>(() -> restored(Alignment::before, Alignment::after));
     private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
 
     private record Sides(Alignment aligned, Facts earlier, Facts later) {
@@ -77,7 +84,14 @@ public final class Comparison {
     }
 
     /// @param pairs that do something else together than before
-    private record Impact(List<FailureHarms.Pair> pairs, WorseResults results, List<Consequence> consequences) {
+    /// @param revealsProblems whether the earlier design has some of the regressions too, once it has the facts of the later one
+    private record Impact(List<FailureHarms.Pair> pairs, WorseResults results, List<Consequence> consequences, boolean revealsProblems) {
+    }
+
+    /// One of the designs with the facts that only the other one states.
+    ///
+    /// @param omits whether there are any
+    private record Restored(Design design, Facts facts, boolean omits) {
     }
 
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
@@ -216,7 +230,48 @@ public final class Comparison {
         all.addAll(both.goals().verdicts());
         WorseResults results = both.goals().results(all);
         all.addAll(results.consequences());
-        return new Impact(pairs, results, all.stream().sorted(Comparator.comparingInt(Consequence::rank)).toList());
+        List<Consequence> unfounded = unfoundedGains(all, pairs);
+        List<Consequence> revealed = revealedRegressions(all, pairs);
+        all.replaceAll(each -> unfounded.contains(each) ? each.unchecked() : each);
+        all.replaceAll(each -> revealed.contains(each) && both.now().finding(each).isEmpty()
+                ? each.withBefore("unknown, because the old design omits data") : each);
+        return new Impact(pairs, results, all.stream().sorted(Comparator.comparingInt(Consequence::rank)).toList(), !revealed.isEmpty());
+    }
+
+    private Restored restored(Function<Alignment, Design> stating, Function<Alignment, Design> omitting) {
+        Alignment aligned = sides.orElseThrow().aligned();
+        Design design = omitting.apply(aligned);
+        Topology topology = ErasedFacts.restored(stating.apply(aligned).topology(), design.topology());
+        boolean omits = !topology.equals(design.topology());
+        Design completed = omits ? Removal.withoutDangling(design.withTopology(topology)) : design;
+        return new Restored(completed, facts(completed), omits);
+    }
+
+    /// Returns the gains that the later design loses if it gets the omitted facts back.
+    private List<Consequence> unfoundedGains(List<Consequence> all, List<FailureHarms.Pair> pairs) {
+        List<Consequence> gains = all.stream().filter(Consequence::isGain).toList();
+        if (gains.isEmpty() || !restored.get().omits()) {
+            return List.of();
+        }
+        List<Consequence> left = consequencesOf(restored.get().design(), restored.get().facts(), gains, pairs);
+        // The text of a goal names its worst failure, which restored hardware can change.
+        Function<Consequence, List<?>> claim = each -> List.of(each.key(), each.isGain(), each.isOfGoals() ? each.topic() : each.now());
+        return gains.stream().filter(gain -> left.stream().map(claim).noneMatch(claim.apply(gain)::equals)).toList();
+    }
+
+    /// Returns the new findings and the worse failures that the earlier design shares if it gets the facts of the later one.
+    private List<Consequence> revealedRegressions(List<Consequence> all, List<FailureHarms.Pair> pairs) {
+        Verdicts now = examined().orElseThrow().now();
+        List<Consequence> worse = all.stream().filter(Consequence::isRegression)
+                .filter(each -> each.isOfPairs() || each.key().startsWith(Consequence.OF_SINGLE) || now.finding(each).isPresent()).toList();
+        Restored earlier = restored(Alignment::after, Alignment::before);
+        if (worse.isEmpty() || !earlier.omits()) {
+            return List.of();
+        }
+        Scope scope = Scope.of(worse, pairs);
+        List<String> left = Verdicts.between(Verdicts.of(earlier.design(), earlier.facts(), checker, scope), now, scope).stream()
+                .map(Consequence::key).toList();
+        return worse.stream().filter(each -> !left.contains(each.key())).toList();
     }
 
     private static int elsewhere(Design before, Design after) {
@@ -286,10 +341,24 @@ public final class Comparison {
         return examined().map(each -> each.goals().cutShort()).orElse(List.of());
     }
 
-    /// The same as a sentence; empty if the search was complete.
+    /// Whether the later design lacks facts that the earlier one states, so that it can hide problems.
+    public boolean omitsFacts() {
+        return !isSame() && restored.get().omits();
+    }
+
+    /// Says why the consequences can mislead: a search was cut short, or one of the designs omits facts.
     public Optional<String> incompleteness() {
-        return Optional.of(cutShort()).filter(names -> !names.isEmpty())
-                .map(names -> "The search was cut short for %s. Other cases may be worse.".formatted(Names.listed(names, 3)));
+        List<String> sentences = new ArrayList<>();
+        if (!cutShort().isEmpty()) {
+            sentences.add("The search was cut short for %s. Other cases may be worse.".formatted(Names.listed(cutShort(), 3)));
+        }
+        if (omitsFacts()) {
+            sentences.add("The new design omits data that the old one specifies, so problems can be hidden.");
+        }
+        if (!isSame() && impact.get().revealsProblems()) {
+            sentences.add("The old design omits data that the new one specifies, so some problems may not be new.");
+        }
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
     /// Returns the verdict on the goals of the later design in one sentence, with the earlier verdict if that differs.
@@ -316,7 +385,8 @@ public final class Comparison {
 
     /// Every single failure, tried on both.
     public List<Survival> survival() {
-        return judged().map(both -> Survival.of(Outcomes.of(both.old(), both.now()), consequences()))
+        return judged().map(both -> Survival.of(Outcomes.of(both.old(), both.now()),
+                new ResultComparison(both.old().facts(), restored.get().facts()).after(), consequences()))
                 .orElse(List.of());
     }
 
@@ -416,20 +486,26 @@ public final class Comparison {
     }
 
     private List<Consequence> remaining(List<ObjectChange> undone, List<Consequence> asked) {
-        Judged both = examined().orElseThrow();
-        Design design = both.aligned().without(undone);
+        Design design = examined().orElseThrow().aligned().without(undone);
         Facts facts = facts(design);
+        Set<String> keys =
+                consequencesOf(design, facts, asked, impact.get().pairs()).stream().map(Consequence::key).collect(Collectors.toSet());
+        return asked.stream().filter(each -> each.isOfResults() ? impact.get().results().remains(each, WhatIf.of(facts.withoutStatus()))
+                : keys.contains(each.key())).toList();
+    }
+
+    /// Compares the earlier design with a variant of the later one, far enough to tell whether it has some consequences too.
+    private List<Consequence> consequencesOf(Design design, Facts facts, List<Consequence> asked, List<FailureHarms.Pair> pairs) {
+        Judged both = examined().orElseThrow();
         List<Consequence> left = new ArrayList<>();
         if (asked.stream().anyMatch(each -> !each.isOfGoals() && !each.isOfResults())) {
-            Scope scope = Scope.of(asked, impact.get().pairs());
+            Scope scope = Scope.of(asked, pairs);
             left.addAll(Verdicts.between(both.old(), Verdicts.of(design, facts, checker, scope), scope));
         }
         if (asked.stream().anyMatch(Consequence::isOfGoals)) {
             left.addAll(both.goals().verdicts(design, facts));
         }
-        Set<String> keys = left.stream().map(Consequence::key).collect(Collectors.toSet());
-        return asked.stream().filter(each -> each.isOfResults() ? impact.get().results().remains(each, WhatIf.of(facts.withoutStatus()))
-                : keys.contains(each.key())).toList();
+        return left;
     }
 
     /// The [#causes], and what the other differences prevent. That takes a whole check of the design for each of these.
@@ -437,7 +513,7 @@ public final class Comparison {
         Map<Consequence, List<ObjectChange>> because = causes(unwanted);
         Map<ObjectChange, Consequence> kept = new LinkedHashMap<>();
         for (ObjectChange change : new Reasons(because, Map.of()).without(suspects())) {
-            if (!unwanted.getAsBoolean()) {
+            if (!unwanted.getAsBoolean() && !omitsFacts(change)) {
                 worse(verdictsWithout(change)).ifPresent(worse -> kept.put(change, worse));
             }
         }
@@ -450,11 +526,17 @@ public final class Comparison {
             Judged both = judged().orElseThrow();
             if (causesMoves(change, both)) {
                 acting.add(change);
-            } else if (SimulatedChanges.includes(change, both.old().facts(), both.now().facts())) {
+            } else if (!omitsFacts(change) && SimulatedChanges.includes(change, both.old().facts(), both.now().facts())) {
                 simulated.add(change);
             }
         }
         return new Reasons(because, kept, acting, simulated);
+    }
+
+    /// Such a difference is not known to prevent a problem, or to be harmless.
+    private boolean omitsFacts(ObjectChange change) {
+        Topology later = sides.orElseThrow().aligned().after().topology();
+        return change.element().filter(id -> !later.find(id).equals(restored.get().design().topology().find(id))).isPresent();
     }
 
     private Verdicts verdictsWithout(ObjectChange change) {

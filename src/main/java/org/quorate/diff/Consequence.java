@@ -17,8 +17,9 @@ import org.quorate.model.ElementId;
 /// @param wasUnfenced whether it tells of a failure after which a node of the earlier design cannot be fenced
 /// @param pattern  equal for consequences of failures or fencing that differ only in names
 /// @param earlierFinding the finding of the earlier design that it concerns
+/// @param isUnchecked whether a problem of the earlier design is unknown in the later one, which omits a fact
 public record Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects,
-        boolean wasUnfenced, Optional<FindingId> earlierFinding, String pattern) {
+        boolean wasUnfenced, Optional<FindingId> earlierFinding, String pattern, boolean isUnchecked) {
 
     /// how the keys of those begin that tell of two failures at once
     static final String OF_PAIRS = "pairs ";
@@ -29,6 +30,11 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
         subjects = List.copyOf(subjects);
     }
 
+    public Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects,
+            boolean wasUnfenced, Optional<FindingId> earlierFinding, String pattern) {
+        this(key, topic, severity, before, now, subjects, wasUnfenced, earlierFinding, pattern, false);
+    }
+
     Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects) {
         this(key, topic, severity, before, now, subjects, false, Optional.empty(), key);
     }
@@ -36,6 +42,21 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
     /// Whether the later design is better in it.
     public boolean isGain() {
         return severity.isEmpty();
+    }
+
+    /// Whether the later design is worse in it.
+    public boolean isRegression() {
+        return !isGain() && !isUnchecked;
+    }
+
+    /// Returns what takes the place of a gain that comes from an omitted fact.
+    Consequence unchecked() {
+        return new Consequence(key, topic, Optional.of(Severity.INFO), before, "unknown, because the new design omits data", subjects,
+                wasUnfenced, earlierFinding, pattern, true);
+    }
+
+    Consequence withBefore(String text) {
+        return new Consequence(key, topic, severity, text, now, subjects, wasUnfenced, earlierFinding, pattern, isUnchecked);
     }
 
     /// Whether it concerns a goal or a saved scenario.
@@ -54,11 +75,14 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
 
     /// A sentence that says it, or where there is something to be said of both designs what it is about.
     public String headline() {
+        if (isUnchecked) {
+            return "No longer checked: " + (earlierFinding.isPresent() ? before : topic);
+        }
         return before.isEmpty() ? now : now.isEmpty() ? "Resolved: " + before : topic;
     }
 
-    /// The worst first, gains last.
+    /// The worst first, then what is no longer checked, gains last.
     int rank() {
-        return severity.map(Severity::ordinal).orElse(Severity.values().length);
+        return isUnchecked ? Severity.values().length : severity.map(Severity::ordinal).orElse(Severity.values().length + 1);
     }
 }

@@ -33,8 +33,12 @@ record Outcomes(ResultComparison results) {
     List<Consequence> singles(Predicate<String> wanted) {
         FailureHarms after = results.after();
         List<Consequence> found = new ArrayList<>();
-        results.singles(wanted).forEach((name, change) -> found.add(consequence(change, Consequence.OF_SINGLE + name,
-                "If " + after.phrase(name, results.before().has(name) ? "" : " (new)"), after.kind(name), List.of(after.element(name)))));
+        results.singles(wanted).forEach((name, change) -> {
+            boolean isNew = !results.before().has(name);
+            Consequence consequence = consequence(change, Consequence.OF_SINGLE + name, "If " + after.phrase(name, isNew ? " (new)" : ""),
+                    after.kind(name), List.of(after.element(name)));
+            found.add(isNew ? consequence.withBefore("not in the design, so not simulated") : consequence);
+        });
         return found;
     }
 

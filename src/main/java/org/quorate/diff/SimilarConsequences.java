@@ -21,8 +21,9 @@ public record SimilarConsequences(List<Consequence> all, Optional<String> others
 
     static List<SimilarConsequences> of(List<Consequence> consequences, Verdicts before, Verdicts after) {
         Map<String, SimilarConsequences> byFirst = new HashMap<>();
-        Stream.concat(groups(consequences.stream().filter(Consequence::isGain).toList(), before),
-                groups(consequences.stream().filter(each -> !each.isGain()).toList(), after))
+        Stream.of(groups(consequences.stream().filter(Consequence::isGain).toList(), before),
+                groups(consequences.stream().filter(Consequence::isUnchecked).toList(), before),
+                groups(consequences.stream().filter(Consequence::isRegression).toList(), after)).flatMap(Function.identity())
                 .forEach(group -> byFirst.put(group.first().key(), group));
         return consequences.stream().flatMap(each -> Stream.ofNullable(byFirst.get(each.key()))).toList();
     }

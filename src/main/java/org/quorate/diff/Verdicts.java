@@ -189,9 +189,12 @@ final class Verdicts {
         Verdict said = now == null ? java.util.Objects.requireNonNull(old) : now;
         int change = (now == null ? 0 : now.weight()) - (old == null ? 0 : old.weight());
         boolean worse = change > 0 || change == 0 && now != null && old != null && now.severity().compareTo(old.severity()) < 0;
-        return Optional.of(new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
+        Consequence consequence = new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
                 text(old, otherwise) + (now == null ? after.remainder(said) : ""), text(now, otherwise), said.subjects(), false,
-                Optional.ofNullable(before.findings.get(key)).map(Finding::id), node == null ? key : "fencing"));
+                Optional.ofNullable(before.findings.get(key)).map(Finding::id), node == null ? key : "fencing");
+        boolean isSkipped = now == null && after.check.ofRules().unjudged().stream()
+                .anyMatch(skip -> skip.rule().equals(said.topic()) && !before.check.ofRules().unjudged().contains(skip));
+        return Optional.of(isSkipped ? consequence.unchecked() : consequence);
     }
 
     /// Of a finding that is gone, the objects of which its rule still speaks.

@@ -95,7 +95,7 @@ final class WorseResults {
 
     /// @param reported the other consequences, which are not repeated
     WorseResults(ResultComparison results, GoalMatrix before, GoalMatrix after, List<Consequence> reported) {
-        List<Consequence> worse = reported.stream().filter(each -> !each.isGain()).toList();
+        List<Consequence> worse = reported.stream().filter(Consequence::isRegression).toList();
         Set<String> keys = worse.stream().map(Consequence::key).collect(Collectors.toSet());
         Set<ElementId> missing =
                 worse.stream().filter(Consequence::isOfGoals).flatMap(each -> each.subjects().stream()).collect(Collectors.toSet());

@@ -65,7 +65,8 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
 
     /// of what came or went
     private Severity weight(Consequence consequence) {
-        return consequence.severity().or(() -> earlier(consequence).map(Finding::severity)).orElse(Severity.INFO);
+        return consequence.severity().filter(_ -> consequence.isRegression()).or(() -> earlier(consequence).map(Finding::severity)).orElse(
+                Severity.INFO);
     }
 
     private Optional<Finding> earlier(Consequence consequence) {
@@ -88,9 +89,11 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
             return section;
         }
         long gains = all.stream().filter(Consequence::isGain).count();
+        long unchecked = all.stream().filter(Consequence::isUnchecked).count();
         section.add(Html.of("p", objects() + (all.isEmpty() ? ""
                 : " Findings and single failures show %s and %s.".formatted(Count.of(gains, "improvement"),
-                        Count.of(all.size() - gains, "regression")))));
+                        Count.of(all.size() - gains - unchecked, "regression")))
+                + (unchecked == 0 ? "" : " %s no longer checked.".formatted(Count.of(unchecked, "problem is", "problems are")))));
         comparison.incompleteness().ifPresent(sentence -> section.add(Html.of("p", sentence)));
         if (all.isEmpty()) {
             section.add(Html.of("p", "The findings and the impact of single failures are unchanged."));
@@ -106,7 +109,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         for (SimilarConsequences similar : groups.subList(0, Math.min(most, groups.size()))) {
             Consequence consequence = similar.first();
             Optional<SurvivalCaveat> caveat = comparison.caveat(consequence);
-            Sign sign = caveat.isPresent() ? Sign.UNKNOWN : sign(consequence);
+            Sign sign = caveat.isPresent() || consequence.isUnchecked() ? Sign.UNKNOWN : sign(consequence);
             table.row(List.of(sign.html(), Html.of("span", topic(consequence, rules)), Wording.others(similar.others())),
                     List.of(said(consequence.before()),
                             error(consequence).map(each -> Html.of("small", Wording.harm(each, rules))).stream().toList()),
@@ -119,11 +122,11 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
                     .of("p", "A node that cannot be fenced blocks all its resources. The names assume the placement after a fresh start.")
                     .styled("small"));
         }
-        for (boolean isGain : List.of(false, true)) {
-            List<String> rest = groups.stream().skip(most).filter(each -> each.first().isGain() == isGain)
+        for (String trend : groups.stream().map(each -> trend(each.first())).distinct().toList()) {
+            List<String> rest = groups.stream().skip(most).filter(each -> trend(each.first()).equals(trend))
                     .map(each -> sentence(each.first(), rules) + each.others().map(" Also %s."::formatted).orElse("")).distinct().toList();
             if (!rest.isEmpty()) {
-                section.add(Html.of("p", "Also %s: %s".formatted(isGain ? "resolved or improved" : "worse", String.join(" ", rest)))
+                section.add(Html.of("p", "Also %s: %s".formatted(trend, String.join(" ", rest)))
                         .styled("small"));
             }
         }
@@ -131,7 +134,14 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         return section;
     }
 
+    private static String trend(Consequence consequence) {
+        return consequence.isGain() ? "resolved or improved" : consequence.isUnchecked() ? "no longer checked" : "worse";
+    }
+
     private String sentence(Consequence consequence, Rules rules) {
+        if (consequence.isUnchecked()) {
+            return topic(consequence, rules) + (consequence.earlierFinding().isPresent() ? ": " + consequence.before() : ".");
+        }
         return consequence.before().isEmpty() || consequence.now().isEmpty()
                 ? rules.page(consequence.topic()).map(page -> page.id() + ": ").orElse("") + consequence.before() + consequence.now()
                 : topic(consequence, rules) + ": " + consequence.now() + ".";
@@ -153,14 +163,14 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
 
     /// What two failures at once hit depends on where things happen to run, so only a few that end worse are named.
     private List<Html> pairs() {
-        List<Consequence> worse = comparison.consequences().stream().filter(each -> each.isOfPairs() && !each.isGain()).toList();
+        List<Consequence> worse = comparison.consequences().stream().filter(each -> each.isOfPairs() && each.isRegression()).toList();
         if (!worse.isEmpty()) {
             Table table = new Table().column("Double failure", 22).column(then(), 46).column(now(), 32);
             worse.stream().limit(MOST_REASONS).forEach(each -> table.row(words(each.topic()), said(each.before()), each.now()));
             return List.of(Html.of("p", "Some double failures have a new impact after the changes%s:"
                     .formatted(worse.size() > MOST_REASONS ? ", for example (quorate diff lists all)" : "")), table.html("changes"));
         }
-        return comparison.consequences().stream().noneMatch(Consequence::isOfPairs) ? List.of()
+        return comparison.consequences().stream().noneMatch(each -> each.isOfPairs() && each.isGain()) ? List.of()
                 : List.of(Html.of("p", "Double failures are not counted here. Run quorate diff --verbose to list those that improve.")
                         .styled("small"));
     }

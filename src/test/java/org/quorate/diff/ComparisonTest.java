@@ -286,7 +286,7 @@ class ComparisonTest {
         Comparison paired = compared(Designs.cluster().nodes(5).links(1).fenceEach().resource("web").design(),
                 Designs.cluster().nodes(5).links(1).fenceEach().resource("web").votes("node1", 3).design());
 
-        assertThat(alone.survival().getFirst()).isEqualTo(new Survival("causes loss of quorum", "none", "node1", 1));
+        assertThat(alone.survival().getFirst()).isEqualTo(new Survival("causes loss of quorum", "none", "node1", 1, false));
         assertThat(paired.survival()).allSatisfy(row -> assertThat(row.trend()).isZero());
         assertThat(paired.consequences()).filteredOn(consequence -> consequence.key().startsWith("pairs ")).singleElement()
                 .satisfies(consequence -> assertThat(consequence)
@@ -335,9 +335,10 @@ class ComparisonTest {
         Comparison merged = compared(inRacks("a", "b", "c"), inRacks("d", "d", "c"));
         Comparison renamed = compared(inRacks("e", "e", "c"), inRacks("d", "d", "c"));
 
-        assertThat(merged.survival()).contains(new Survival("causes loss of quorum", "none", "d", 1));
+        assertThat(merged.survival()).contains(new Survival("causes loss of quorum", "none", "d", 1, false));
         assertThat(merged.consequences()).anyMatch(each -> each.key().equals(Consequence.OF_SINGLE + "d") && !each.isGain());
-        assertThat(renamed.survival()).contains(new Survival("causes loss of quorum", "e", "d", 0)).noneMatch(row -> row.trend() > 0);
+        assertThat(renamed.survival()).contains(new Survival("causes loss of quorum", "e", "d", 0, false)).noneMatch(row -> row.trend()
+                > 0);
         assertThat(renamed.consequences()).noneMatch(each -> each.key().startsWith(Consequence.OF_SINGLE));
     }
 

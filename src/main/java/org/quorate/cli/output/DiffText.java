@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.ChangePattern;
@@ -37,7 +38,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     void print() {
         if (comparison.isSame()) {
-            out.line(consequences(false).isEmpty() ? Style.GOOD : Style.WARNING, comparison.sameness());
+            out.line(comparison.consequences().stream().allMatch(Consequence::isGain) ? Style.GOOD : Style.WARNING, comparison.sameness());
         } else {
             verdict();
         }
@@ -45,7 +46,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         heading("Risks during the change", comparison.hazards());
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
-        consequences("Worse after the change", consequences(false));
+        consequences("Worse after the change", consequences(Consequence::isRegression));
+        consequences("No longer checked", consequences(Consequence::isUnchecked));
         actions();
         List<ObjectChange> applied = comparison.appliedChanges();
         changes("Changes", applied);
@@ -56,7 +58,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         heading("Kept by the change script, unless you use --clear-operator-settings", comparison.keptSettings());
         comparison.keptSettings().forEach(setting -> out.unwrapped("  ", Style.PLAIN, setting.line(), ""));
         changes("Design only (no effect on the cluster)", comparison.paperwork());
-        List<Consequence> gains = consequences(true);
+        List<Consequence> gains = consequences(Consequence::isGain);
         List<Consequence> shown = gains.stream().filter(gain -> out.isVerbose() || gain.isOfGoals()).toList();
         consequences("Better after the change", shown);
         if (shown.size() < gains.size()) {
@@ -75,7 +77,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
             out.line(Style.BAD, "Risky change: " + counts);
         } else if (addsErrors()) {
             out.line(Style.BAD, "This change adds errors: " + counts);
-        } else if (!consequences(false).isEmpty() || comparison.interrupted() > 0 || !comparison.errors().isEmpty()) {
+        } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || comparison.interrupted() > 0
+                || !comparison.errors().isEmpty()) {
             out.line(Style.WARNING, "Review before applying: " + counts);
         } else {
             out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);
@@ -85,6 +88,10 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
             sentences.add(Count.of(comparison.hazards().size(), "risk") + " during the change.");
         }
         sentences.add(regressions());
+        int unchecked = consequences(Consequence::isUnchecked).size();
+        if (unchecked > 0) {
+            sentences.add(Count.of(unchecked, "problem is", "problems are") + " no longer checked.");
+        }
         sentences.add(interruption());
         out.line(String.join(" ", sentences));
         if (!comparison.errors().isEmpty()) {
@@ -94,18 +101,23 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
     }
 
+    private boolean hidesProblems() {
+        return comparison.omitsFacts() || !consequences(Consequence::isUnchecked).isEmpty();
+    }
+
     /// Goals are counted apart, because `check` reports all goals with one cause as one finding.
     private String regressions() {
-        List<Severity> worse = consequences(false).stream().filter(each -> !each.isOfGoals()).flatMap(each -> each.severity().stream())
+        List<Severity> worse = consequences(Consequence::isRegression).stream().filter(each -> !each.isOfGoals()).flatMap(each -> each
+                .severity().stream())
                 .toList();
         List<String> counts = new ArrayList<>();
         Stream.of(Severity.values()).filter(worse::contains).forEach(severity -> counts
                 .add(Count.of(Collections.frequency(worse, severity), severity == Severity.INFO ? "info finding" : severity.word())));
-        int goals = consequences(false).size() - worse.size();
+        int goals = consequences(Consequence::isRegression).size() - worse.size();
         if (goals > 0) {
             counts.add(Count.of(goals, "goal result"));
         }
-        String none = comparison.cutShort().isEmpty() ? "Nothing gets worse." : "No simulated failure gets worse.";
+        String none = comparison.cutShort().isEmpty() && !hidesProblems() ? "Nothing gets worse." : "No simulated failure gets worse.";
         return counts.isEmpty() ? none : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
 
@@ -118,7 +130,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.
     private boolean addsErrors() {
-        return consequences(false).stream().anyMatch(each -> each.severity().filter(Severity.ERROR::equals).isPresent());
+        return consequences(Consequence::isRegression).stream().anyMatch(each -> each.severity().filter(Severity.ERROR::equals)
+                .isPresent());
     }
 
     private void heading(String title, List<?> content) {
@@ -128,8 +141,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
     }
 
-    private List<Consequence> consequences(boolean gains) {
-        return comparison.consequences().stream().filter(each -> each.isGain() == gains).toList();
+    private List<Consequence> consequences(Predicate<Consequence> wanted) {
+        return comparison.consequences().stream().filter(wanted).toList();
     }
 
     private void consequences(String title, List<Consequence> consequences) {
@@ -146,7 +159,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     private void consequence(Consequence consequence) {
         boolean hasBoth = !consequence.before().isEmpty() && !consequence.now().isEmpty();
-        String label = consequence.severity().map(Severity::word).orElse(hasBoth ? "improved" : "resolved");
+        String label = consequence.isUnchecked() ? "unknown" : consequence.severity().map(Severity::word).orElse(hasBoth ? "improved"
+                : "resolved");
         Optional<SurvivalCaveat> caveat = comparison.caveat(consequence);
         Style style = consequence.severity().map(Style::of).orElse(caveat.isEmpty() ? Style.GOOD : Style.PLAIN);
         out.hanging("  " + out.styled(style, label) + " ", label.length() + 3,

@@ -3,6 +3,7 @@ package org.quorate.app.mode.compare;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
@@ -14,8 +15,10 @@ import org.quorate.rules.SurvivalCaveat;
 ///
 /// @param interrupted the number of resources that the moves interrupt
 /// @param isCutShort  whether a limit has ended the search, so that a regression can be missing
+/// @param omitsFacts  whether the later design lacks facts of the earlier one, with the same effect
+/// @param incompleteness the sentences that say why the results can mislead
 record Impact(List<Consequence> consequences, List<Survival> survival, List<ResourceMove> moves, long interrupted, List<Hazard> hazards,
-        boolean isCutShort, Map<Consequence, SurvivalCaveat> caveats) {
+        boolean isCutShort, boolean omitsFacts, Optional<String> incompleteness, Map<Consequence, SurvivalCaveat> caveats) {
 
     static Impact of(Comparison comparison) {
         Map<Consequence, SurvivalCaveat> caveats = new HashMap<>();
@@ -23,6 +26,6 @@ record Impact(List<Consequence> consequences, List<Survival> survival, List<Reso
             comparison.caveat(consequence).ifPresent(found -> caveats.put(consequence, found));
         }
         return new Impact(comparison.consequences(), comparison.survival(), comparison.moves(), comparison.interrupted(),
-                comparison.hazards(), !comparison.cutShort().isEmpty(), caveats);
+                comparison.hazards(), !comparison.cutShort().isEmpty(), comparison.omitsFacts(), comparison.incompleteness(), caveats);
     }
 }

@@ -74,7 +74,7 @@ record LineView(Optional<Decisions> decisions) {
             HBox.setHgrow(lines, Priority.ALWAYS);
             row = new HBox(lines);
         }
-        row.getChildren().add(Icons.verdict(!worse));
+        row.getChildren().add(survival.isUnchecked() ? Icons.of("mdi2h-help-circle-outline", "unknown-icon") : Icons.verdict(!worse));
         row.getStyleClass().add("difference-tried");
         return row;
     }

@@ -55,6 +55,8 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     }
 
     private void impact(List<Line> lines, Impact impact, Reasons reasons) {
+        impact.incompleteness()
+                .ifPresent(text -> group(lines, "incomplete", text, "mdi2h-help-circle-outline", "unknown-icon", false, List.of()));
         impact.hazards().forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Risk during the change: " + hazard.what(),
                 Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
         consequences(lines, impact, reasons, severity -> severity.filter(known -> known != Severity.INFO).isPresent());
@@ -87,7 +89,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         if (!tried.isEmpty()) {
             boolean worse = tried.stream().anyMatch(row -> row.trend() > 0);
             group(lines, "survival", "Single failures by impact (before → now)", "mdi2f-flash-outline",
-                    worse ? "warning-icon" : "ok-icon", false,
+                    worse ? "warning-icon" : tried.stream().anyMatch(Survival::isUnchecked) ? "unknown-icon" : "ok-icon", false,
                     tried.stream().map(row -> (Line) new Line.Tried("", row)).toList());
         }
     }
@@ -156,9 +158,11 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             if (wanted.test(consequence.severity())) {
                 List<Line> inside = new ArrayList<>();
                 Optional<SurvivalCaveat> caveat = Optional.ofNullable(impact.caveats().get(consequence));
-                boolean isCertain = caveat.isEmpty();
-                if (!consequence.before().isEmpty() && !consequence.now().isEmpty()) {
-                    String style = consequence.severity().map(severity -> "said-" + severity.word()).orElse(isCertain ? "said-gain" : "");
+                boolean isCertain = caveat.isEmpty() && !consequence.isUnchecked();
+                Optional<Severity> worse = consequence.severity().filter(_ -> consequence.isRegression());
+                boolean isInHeadline = consequence.isUnchecked() && consequence.earlierFinding().isPresent();
+                if (!consequence.before().isEmpty() && !consequence.now().isEmpty() && !isInHeadline) {
+                    String style = worse.map(severity -> "said-" + severity.word()).orElse(isCertain ? "said-gain" : "");
                     inside.add(new Line.Said("", "before", consequence.before(), ""));
                     inside.add(new Line.Said("", "now", consequence.now(), style));
                     caveat.ifPresent(each -> inside.add(new Line.Said("", "", each.text(), "muted")));
@@ -172,8 +176,8 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
                 }
                 inside.addAll(changed(own));
                 group(lines, consequence.key(), consequence.headline(),
-                        consequence.severity().map(Severities::code).orElse(isCertain ? "mdi2c-check-circle" : "mdi2h-help-circle-outline"),
-                        consequence.severity().map(Severities::style).orElse(isCertain ? "ok-icon" : "unknown-icon"), false, inside);
+                        worse.map(Severities::code).orElse(isCertain ? "mdi2c-check-circle" : "mdi2h-help-circle-outline"),
+                        worse.map(Severities::style).orElse(isCertain ? "ok-icon" : "unknown-icon"), false, inside);
             }
         }
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.app.panel.status.StatusItems.Line;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.diff.Comparison;
+import org.quorate.diff.Consequence;
 import org.quorate.drawing.state.Difference;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
@@ -43,14 +44,18 @@ final class Tally {
     }
 
     private static Line consequences(Impact impact, boolean isSame) {
-        long worse = impact.consequences().stream().filter(consequence -> !consequence.isGain()).count();
+        long worse = impact.consequences().stream().filter(Consequence::isRegression).count();
+        long unchecked = impact.consequences().stream().filter(Consequence::isUnchecked).count();
+        String unknown = unchecked > 0 ? "; " + Count.of(unchecked, "problem is", "problems are") + " no longer checked"
+                : impact.omitsFacts() ? "; data is omitted" : "";
         Optional<Severity> worst =
                 impact.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
-        if (worse == 0 && impact.isCutShort()) {
-            return line("No regressions found; the search was cut short", "mdi2h-help-circle-outline", "unknown-icon");
+        if (worse == 0 && (impact.isCutShort() || !unknown.isEmpty())) {
+            return line("No regressions found" + (impact.isCutShort() ? "; the search was cut short" : "") + unknown,
+                    "mdi2h-help-circle-outline", "unknown-icon");
         }
         return worse == 0 ? line(isSame ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
-                : line(Count.of(worse, "regression"), worst.map(Severities::code).orElseThrow(),
+                : line(Count.of(worse, "regression") + unknown, worst.map(Severities::code).orElseThrow(),
                         worst.map(Severities::style).orElseThrow());
     }
 

@@ -1,0 +1,129 @@
+package org.quorate.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.Answer;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+/// Deleting facts from a design improves nothing in a comparison, and hides no real cure.
+class OmittedFactsLawTest {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final int SEEDS = 12;
+    /// Each kind of fact, as the design writes it. A line that ends with a comment is an object to which the facts of that kind refer.
+    private static final List<Pattern> FACTS = List.of(", supplies: \\[.*?]|.*# supplies", ", place: \\w+|.*# place",
+            ", through: \\w+|.*# through", ", port: \\{.*?}", ", ports: \\[.*?]", ", storage: \\[.*?]|.*# storage",
+            ", (memory|cores): \\d+", ", address: [\\d.]+", ", watchdog: [\\w/]+").stream().map(Pattern::compile).toList();
+    private static final String WEAK = """
+            quorate: 7
+            goals: [{survive: [host, rack, power, network, storage]}]
+            topology:
+              racks: [{name: r1}, {name: r2}] # place
+              feeds: [{name: mains}, {name: genset}] # supplies
+              networks: [{name: lan, purpose: cluster, subnet: 10.7.0.0/24}]
+              switches: [{name: sw, networks: [lan], place: r1, supplies: [{source: mains}]}] # through
+              storage: [{name: san, luns: [{name: data}], place: r1, ports: [{network: lan, through: sw}]}] # storage
+              hosts:
+                - {name: n1, place: r1, memory: 4, cores: 2, supplies: [{source: mains}], ports: [{network: lan, through: sw}],
+                   controller: {port: {network: lan, through: sw}, address: 10.7.0.11}}
+                - {name: n2, place: r1, memory: 4, cores: 2, supplies: [{source: mains}], ports: [{network: lan, through: sw}],
+                   controller: {address: 10.7.0.12, port: {network: lan, through: sw}}}
+                - {name: n3, place: r2, memory: 4, cores: 2, supplies: [{source: mains}], ports: [{network: lan, through: sw}],
+                   controller: {port: {network: lan, through: sw}, address: 10.9.0.12}, watchdog: /dev/null}
+              virtualMachines: [{name: guest, memory: 64, cores: 16, storage: [san]}]
+            cluster:
+              name: plant
+              nodes: [{node: n1..n3, addresses: ["10.7.0.{n}"]}]
+              resources:
+                - {primitive: web, agent: "ocf:heartbeat:Dummy"}
+                - {primitive: vm, agent: "ocf:heartbeat:VirtualDomain", parameters: {config: /etc/vm.xml}, machine: guest}
+                - {primitive: fence1..fence3, agent: "stonith:fence_ipmilan", parameters: {ip: "10.7.0.1{n}", pcmk_host_list: "n{n}"}}
+            """;
+
+    @Test
+    void deletingFactsImprovesNothing() throws UnusableFileException {
+        SoftAssertions softly = new SoftAssertions();
+        for (int seed = 0; seed < FACTS.size() + SEEDS; seed++) {
+            String text = seed < FACTS.size() ? FACTS.get(seed).matcher(WEAK).replaceAll("") : withoutSomeFacts(new Random(seed));
+            Comparison comparison = compare(WEAK, text);
+            softly.assertThat(comparison.consequences()).as("seed %d", seed).filteredOn(Consequence::isGain).map(Consequence::headline)
+                    .isEmpty();
+            softly.assertThat(comparison.survival()).as("seed %d", seed).noneMatch(row -> row.trend() < 0);
+        }
+        softly.assertAll();
+    }
+
+    /// Keeps the objects, because other facts may still refer to them.
+    private static String withoutSomeFacts(Random random) {
+        String text = WEAK;
+        for (Pattern kind : FACTS) {
+            text = kind.matcher(text).replaceAll((MatchResult fact) -> fact.group().contains("#") || random.nextInt(3) > 0 ? "$0" : "");
+        }
+        return text;
+    }
+
+    @Test
+    void aCureStaysAnImprovementIfTheSameHostsLoseOtherFacts() throws UnusableFileException {
+        String cured = WEAK.replace("cores: 2, supplies: [{source: mains}]", "cores: 2, supplies: [{source: mains}, {source: genset}]");
+        List<String> gains = gains(compare(WEAK, cured));
+
+        assertThat(gains).anyMatch(key -> key.startsWith("FEN-25"));
+        assertThat(gains(compare(WEAK, cured.replaceAll(", (memory|cores): \\d+", "")))).containsAll(gains);
+    }
+
+    @Test
+    void aPortOfItsOwnReplacesThePortThatABmcShared() throws UnusableFileException {
+        String shared = WEAK.replace("address: 10.7.0.12, port: {network: lan, through: sw}", "address: 10.7.0.12, sharedPort: 1");
+
+        assertThat(compare(shared, WEAK).omitsFacts()).isFalse();
+    }
+
+    @Test
+    void theFindingOfARuleThatIsNowSkippedIsNoLongerChecked() throws UnusableFileException {
+        Comparison comparison = compare(WEAK + "settings: {survive: 2}\n", WEAK + "  properties: {cluster-delay: 70s}\n");
+
+        assertThat(comparison.consequences()).filteredOn(each -> each.topic().equals("QUO-02")).singleElement()
+                .matches(Consequence::isUnchecked);
+    }
+
+    @Test
+    void diffAndTheReportNameWhatIsUnknown(@TempDir Path folder) throws IOException {
+        String powered = Files.writeString(folder.resolve("powered.yaml"), WEAK).toString();
+        String draft = Files.writeString(folder.resolve("draft.yaml"), FACTS.getFirst().matcher(WEAK).replaceAll("")).toString();
+        Path report = folder.resolve("report.html");
+        Answer.to("report", draft, "--since", powered, "-o", report.toString());
+
+        assertThat(Answer.to("diff", "--verbose", powered, draft).out()).contains("No longer checked", "unknown FEN-25")
+                .doesNotContain("resolved", "improved", "Nothing gets worse");
+        assertThat(Files.readString(report)).contains("0 improvements", "problems are no longer checked");
+        assertThat(Answer.to("diff", draft, powered).out().replaceAll("\\s+", " "))
+                .contains("If mains (new) fails Before: unknown", "some problems may not be new");
+    }
+
+    private static List<String> gains(Comparison comparison) {
+        return comparison.consequences().stream().filter(Consequence::isGain).map(Consequence::key).toList();
+    }
+
+    private static Comparison compare(String before, String after) throws UnusableFileException {
+        return Comparison.of(design(before), design(after), Optional.empty(), CHECKER);
+    }
+
+    private static Design design(String text) throws UnusableFileException {
+        return DesignText.parse("plant", text).design();
+    }
+}
