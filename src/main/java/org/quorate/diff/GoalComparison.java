@@ -21,6 +21,7 @@ import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.text.Count;
 
 /// Compares the matrices of two designs: their verdicts, and their results with or without goals. Each search runs on demand.
 /// Their outlines decide what has changed. The conditions are identified only for a text that names them.
@@ -124,13 +125,15 @@ final class GoalComparison {
         GoalMatrix allAfter = now.goals(GoalScope.ALL);
         return new VariantSummary(new GoalRows(results, allBefore, allAfter).rows(), FailureRows.of(old, now),
                 new EquipmentRows(old.facts(), now.facts()).rows(),
-                new SummaryRow("Findings", "", counted(old.ofRules()), counted(now.ofRules())));
+                new SummaryRow("Findings", "", counted(old.ofRules(), now.ofRules()), counted(now.ofRules(), old.ofRules())));
     }
 
-    private static SummaryRow.Cell counted(CheckResult checked) {
+    private static SummaryRow.Cell counted(CheckResult checked, CheckResult other) {
         List<String> counts = Stream.of(Severity.ERROR, Severity.WARNING)
                 .map(severity -> severity.counted(checked.findings().stream().filter(each -> each.severity() == severity).count()))
                 .toList();
-        return SummaryRow.Cell.plain(String.join(", ", counts), "");
+        List<String> skippedThere = other.unjudged().stream().map(CheckResult.Unjudged::rule).toList();
+        long skipped = checked.unjudged().stream().filter(each -> !skippedThere.contains(each.rule())).count();
+        return SummaryRow.Cell.plain(String.join(", ", counts), skipped == 0 ? "" : Count.of(skipped, "more rule") + " skipped");
     }
 }

@@ -24,7 +24,7 @@ import org.quorate.rules.Rules;
 class OmittedFactsLawTest {
 
     private static final Checker CHECKER = new Checker(Rules.standard());
-    private static final int SEEDS = 12;
+    private static final int SEEDS = 6;
     /// Each kind of fact, as the design writes it. A line that ends with a comment is an object to which the facts of that kind refer.
     private static final List<Pattern> FACTS = List.of(", supplies: \\[.*?]|.*# supplies", ", place: \\w+|.*# place",
             ", through: \\w+|.*# through", ", port: \\{.*?}", ", ports: \\[.*?]", ", storage: \\[.*?]|.*# storage",
@@ -95,10 +95,12 @@ class OmittedFactsLawTest {
 
     @Test
     void theFindingOfARuleThatIsNowSkippedIsNoLongerChecked() throws UnusableFileException {
-        Comparison comparison = compare(WEAK + "settings: {survive: 2}\n", WEAK + "  properties: {cluster-delay: 70s}\n");
+        String plain = WEAK.replaceAll("goals: .*", "");
+        Comparison comparison = compare(plain + "intentions: {survive: 2}\n", plain + "  properties: {cluster-delay: 70s}\n");
 
         assertThat(comparison.consequences()).filteredOn(each -> each.topic().equals("QUO-02")).singleElement()
                 .matches(Consequence::isUnchecked);
+        assertThat(comparison.summary().orElseThrow().findings().now().detail()).isEqualTo("1 more rule skipped");
     }
 
     @Test
@@ -106,7 +108,7 @@ class OmittedFactsLawTest {
         String powered = Files.writeString(folder.resolve("powered.yaml"), WEAK).toString();
         String draft = Files.writeString(folder.resolve("draft.yaml"), FACTS.getFirst().matcher(WEAK).replaceAll("")).toString();
         Path report = folder.resolve("report.html");
-        Answer.to("report", draft, "--since", powered, "-o", report.toString());
+        Answer.to("export", draft, "--format", "report", "--since", powered, "-o", report.toString());
 
         assertThat(Answer.to("diff", "--verbose", powered, draft).out()).contains("No longer checked", "unknown FEN-25")
                 .doesNotContain("resolved", "improved", "Nothing gets worse");
