@@ -105,12 +105,13 @@ class GoalVerdictsTest {
     }
 
     @Test
-    void diffShowsASlowerFailoverAndItsRepair() {
+    void diffShowsASlowerFailoverAndItsRepair(@TempDir Path folder) throws IOException {
         assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("slow-start")).out())
                 .containsSubsequence("Worse afterwards: 1 goal result.", "warning Goal of app", "Before: met", "not met", "180 s", "Cause:",
                         "typical times", "Changes");
-        assertThat(Answer.to("diff", GoalCases.file("slow-start"), GoalCases.file("base")).out())
-                .contains("Nothing gets worse", "improved Goal of app");
+        assertThat(Answer.to("diff", GoalCases.file("slow-start"), GoalCases.file("base")).out()).contains("unknown Goal of app");
+        String slow = Files.readString(Path.of(GoalCases.file("slow-start")));
+        assertThat(diff(folder, slow, slow.replace("start: 400", "start: 10")).out()).contains("improved Goal of app");
         assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("scenario-fails")).out())
                 .contains("warning Scenario \"two-down\"");
     }
