@@ -66,12 +66,15 @@ final class RandomPlacements {
         }
     }
 
-    /// With utilization, three small nodes keep the majority outside rack A.
+    /// With utilization, three small nodes keep the majority outside rack A, and the watchdog fences the hosts in it.
     private void racks() {
         designs.rack("A").place("host1", "A").place("host2", "A");
         for (int number = 1; hasUtilization && number <= 3; number++) {
             String node = "small" + number;
             designs.node(node).capacity(node, "cpu", any("0", "1")).fenceAt("fence-" + node, "fence_ipmilan", node);
+        }
+        if (hasUtilization) {
+            designs.sbd().property("stonith-watchdog-timeout", "10s");
         }
     }
 
