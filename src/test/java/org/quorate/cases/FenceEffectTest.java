@@ -22,7 +22,10 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.SharedStorage;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.agreement.ActionComparison;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.schedule.CrmSimulate;
@@ -391,6 +394,16 @@ class FenceEffectTest {
                 .orElseThrow())
                 .differences()).isEmpty();
         assertThat(twice(design, "fail:n1").contains("app")).isEqualTo(isEarly);
+    }
+
+    @Test
+    void aVmThatWaitsOnlyByTheOrderOfNamesIsNotPromised() {
+        String web = "; {primitive: web, agent: 'systemd:nginx'}";
+        String inGuest = ON_N1.replace("]", ", {location: a, resource: web, node: z1, score: INFINITY, discovery: exclusive}]");
+        Design design = design(cluster(vm("disk", "requires: quorum, remote-node: z1") + web, BY_BMC + inGuest));
+
+        assertThat(DesignCheck.of(new Checker(Rules.standard()), design).goals().required()).isNotEmpty()
+                .allSatisfy(cell -> assertThat(cell.finding().orElseThrow().label()).contains("OPS-14"));
     }
 
     @Test

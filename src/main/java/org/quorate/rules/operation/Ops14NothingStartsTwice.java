@@ -10,6 +10,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 
@@ -19,7 +20,9 @@ final class Ops14NothingStartsTwice extends BuiltInRule {
     private static final String REQUIRES = "requires";
 
     Ops14NothingStartsTwice() {
-        super(declare("OPS-14").fixExemption(FixExemption.PROTECTS_DATA));
+        // Where such a resource still waits for fencing, it does so by accident, such as the order of two node names.
+        super(declare("OPS-14").warnsOfFailedRecovery().goalImpact(GoalImpact.RESTART).caseImpact(GoalImpact.HARMLESS, "no-probes")
+                .fixExemption(FixExemption.PROTECTS_DATA));
     }
 
     @Override

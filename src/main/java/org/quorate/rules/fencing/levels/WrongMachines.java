@@ -53,7 +53,9 @@ final class WrongMachines {
         return slips.values().stream().map(slip -> {
             Problem problem = slip.problem().because(
                     "The cluster recovers resources that still run, so two nodes can write to their data.");
-            return fix(slip).map(problem::fix).orElse(problem);
+            // Instead of an address, the node's machine can be wrong, and a new address moves the node's resources to another machine.
+            boolean isChoice = problem.caseId().equals(Optional.of(Fen62EffectCoversWriters.WRONG_ADDRESS));
+            return fix(slip).map(edit -> isChoice ? problem.choice(edit) : problem.fix(edit)).orElse(problem);
         }).toList();
     }
 
