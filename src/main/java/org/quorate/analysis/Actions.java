@@ -126,7 +126,11 @@ public final class Actions {
     /// The monitors that recur while a resource runs, those that are switched off left out.
     public static Stream<Operation> monitors(Primitive primitive) {
         return primitive.operations().stream().filter(operation -> operation.name().equals("monitor") && recurs(operation))
-                .filter(Actions::isEnabled).filter(operation -> !role(operation).equals("stopped"));
+                .filter(Actions::isEnabled).filter(operation -> runsWhileStarted(primitive, role(operation)));
+    }
+
+    private static boolean runsWhileStarted(Primitive primitive, String role) {
+        return role.isEmpty() || role.equals("started") || !role.equals("stopped") && mayPromote(primitive.agent());
     }
 
     /// Whether an agent can promote an instance, as far as is known: one that is in no catalogue may.

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.agents.AgentTrait;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Cluster;
 
@@ -95,13 +96,29 @@ public final class FenceActions {
         return substitution(device).map(Substitution::executed).orElse(requested);
     }
 
-    /// The deprecated `action` is the default of both parameters. Pacemaker ignores `action=reboot`, and calls no agent for the watchdog.
+    /// Whether the library of fence-agents has this action.
+    static boolean isKnown(String action) {
+        return WITHOUT_EFFECT.contains(action) || Set.of(OFF, REBOOT, "diag", "enable", "disable").contains(action);
+    }
+
     private Optional<Substitution> substitution(FenceDevice device) {
-        return read(device, "pcmk_" + requested + "_action").or(() -> read(device, "action").filter(each -> !each.isReboot()))
+        return substitution(device, requested);
+    }
+
+    /// An agent that reserves disks cannot reboot, so Pacemaker requests `off` from it.
+    static Optional<Substitution> substitution(FenceDevice device, String requested) {
+        Optional<Substitution> remapped = device.behaviour().is(AgentTrait.RESERVATION) ? replacement(device, OFF) : Optional.empty();
+        return remapped.or(() -> replacement(device, requested));
+    }
+
+    /// The deprecated `action` is the default of both parameters. Pacemaker ignores `action=reboot`, and calls no agent for the watchdog.
+    private static Optional<Substitution> replacement(FenceDevice device, String requested) {
+        return read(device, "pcmk_" + requested + "_action", requested)
+                .or(() -> read(device, "action", requested).filter(each -> !each.isReboot()))
                 .filter(each -> !each.executed().equals(requested) && device.agent() != FenceAgent.WATCHDOG);
     }
 
-    private Optional<Substitution> read(FenceDevice device, String parameter) {
+    private static Optional<Substitution> read(FenceDevice device, String parameter, String requested) {
         return device.primitive().parameter(parameter)
                 .map(action -> new Substitution(device, parameter, requested, action.strip().toLowerCase(Locale.ROOT)));
     }

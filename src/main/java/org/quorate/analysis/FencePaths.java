@@ -180,7 +180,7 @@ public final class FencePaths {
             return Verdict.of(Cause.DEVICE_IGNORED, ignored.get());
         }
         Optional<String> refused = kept(refusals, device.name(),
-                () -> FenceValues.refused(device).map(FenceValues.Refusal::text).findFirst());
+                () -> FenceValues.refused(facts, device).map(FenceValues.Refusal::text).findFirst());
         if (refused.isPresent()) {
             return Verdict.of(Cause.WRONG_VALUE, refused.get());
         }
@@ -393,6 +393,9 @@ public final class FencePaths {
 
     /// What the devices of one try do together: one of them has to switch something off, and outlets must take every supply of the host.
     Stream<Verdict> together(List<String> names, Node node) {
+        if (names.isEmpty()) {
+            return Stream.of(Verdict.of(Cause.NO_SUCH_DEVICE, "the fencing level has no device"));
+        }
         if (fencing.isPretence(names)) {
             return Stream.of(Verdict.of(Cause.PRETENCE, "%s is already down (%s %s success without fencing)"
                     .formatted(node.name(), String.join(" and ", names), Count.form(names.size(), "reports", "report"))));

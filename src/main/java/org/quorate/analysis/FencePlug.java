@@ -24,7 +24,7 @@ public record FencePlug(String words) {
     static List<String> handed(FenceDevice device, String node) {
         Primitive primitive = device.primitive();
         // whether the map replaces `port` depends on the releases
-        if (primitive.parameter("pcmk_host_argument").isPresent()
+        if (primitive.parameter("pcmk_host_argument").filter(name -> !name.equals("key") || device.key().isPresent()).isPresent()
                 || primitive.parameter("port").isPresent() && !device.ports(node).isEmpty()
                 || primitive.instanceAttributes().stream().anyMatch(set -> set.rule().isPresent())) {
             return List.of();

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.Parameter;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
 /// Values with which a fence agent never gets as far as its device.
@@ -13,6 +16,8 @@ import org.quorate.model.Primitive;
 /// Source: fence-agents lib/fencing.py.py (`validate_input`, `run_delay`)
 public final class FenceValues {
 
+    private static final String HOST_ARGUMENT = "pcmk_host_argument";
+    private static final String LIST_ACTION = "pcmk_list_action";
     private static final List<String> NUMBERS =
             List.of("delay", "ipport", "login_timeout", "power_timeout", "power_wait", "retry_on", "shell_timeout");
     private static final List<Map.Entry<String, List<String>>> WORDS = List.of(Map.entry("method", List.of("onoff", "cycle")),
@@ -29,9 +34,9 @@ public final class FenceValues {
     }
 
     /// Distinguishes the reasons for a refusal.
-    public enum Kind { NOT_A_NUMBER, UNKNOWN_WORD, URL }
+    public enum Kind { NOT_A_NUMBER, UNKNOWN_WORD, URL, UNUSABLE }
 
-    public static Stream<Refusal> refused(FenceDevice device) {
+    public static Stream<Refusal> refused(Facts facts, FenceDevice device) {
         Primitive primitive = device.primitive();
         Stream<Refusal> numbers = NUMBERS.stream()
                 .filter(name -> read(primitive, name).filter(value -> !value.matches("[+-]?[\\d.]+")).isPresent())
@@ -46,7 +51,47 @@ public final class FenceValues {
                 Stream.of("ip", "ipaddr").filter(name -> read(primitive, name).filter(value -> value.contains("://")).isPresent())
                         .map(name -> new Refusal(Kind.URL, name,
                                 "%s has a URL in %s; expected an IP address or host name".formatted(device.name(), name)));
-        return Stream.of(numbers, words, urls).flatMap(each -> each);
+        return Stream.of(numbers, words, urls, unusable(device), unknownAction(facts, device).stream()).flatMap(each -> each);
+    }
+
+    /// Returns the values that the agent accepts, but with which it cannot fence.
+    private static Stream<Refusal> unusable(FenceDevice device) {
+        Primitive primitive = device.primitive();
+        Stream.Builder<Refusal> found = Stream.builder();
+        if (read(primitive, "privlvl").filter(level -> level.matches("(?i)callback|user")).isPresent()) {
+            found.add(unusable(device, "privlvl", "power control needs operator or administrator"));
+        }
+        if (read(primitive, "inet6_only").filter(CibBoolean::isTrue).isPresent() && device.address().flatMap(IpAddress::parseV4)
+                .isPresent()) {
+            found.add(unusable(device, "inet6_only", "its address is an IPv4 address"));
+        }
+        if (primitive.parameter(HOST_ARGUMENT).filter("none"::equalsIgnoreCase).isPresent() && lacksPlug(device)) {
+            found.add(unusable(device, HOST_ARGUMENT, "the agent must be told its target"));
+        }
+        if (device.hostCheck().equals("dynamic-list") && primitive.parameter(LIST_ACTION).filter("monitor"::equals).isPresent()) {
+            found.add(unusable(device, LIST_ACTION, "that action lists no targets"));
+        }
+        return found.build();
+    }
+
+    private static Refusal unusable(FenceDevice device, String parameter, String reason) {
+        String value = device.primitive().parameter(parameter).orElseThrow();
+        return new Refusal(Kind.UNUSABLE, parameter, "%s has %s=%s, but %s".formatted(device.name(), parameter, value, reason));
+    }
+
+    private static boolean lacksPlug(FenceDevice device) {
+        // Pacemaker always passes the parameter nodename, which fence_scsi takes for its plug. Only that agent has key_value.
+        boolean needsPlug = device.agent() != FenceAgent.CONTROLLER && !device.agent().isLastResort()
+                && hasParameter(device.primitive(), "plug") && !hasParameter(device.primitive(), "key_value");
+        return needsPlug && Stream.of("plug", "port", "key", "uuid").noneMatch(name -> NvSet.names(device.primitive().instanceAttributes(),
+                name));
+    }
+
+    private static Optional<Refusal> unknownAction(Facts facts, FenceDevice device) {
+        return FenceActions.substitution(device, facts.fenceTimeouts().action(device))
+                .filter(replaced -> hasParameter(device.primitive(), "action") && !FenceActions.isKnown(replaced.executed()))
+                .map(replaced -> new Refusal(Kind.UNKNOWN_WORD, replaced.parameter(),
+                        "%s has an invalid %s; expected off or reboot".formatted(device.name(), replaced.parameter())));
     }
 
     /// Whether the words of a parameter are among what [#refused] looks at.
@@ -56,8 +101,12 @@ public final class FenceValues {
 
     /// A value that the agent hands to the library of fence-agents. All that are built on it have `shell_timeout`.
     private static Optional<String> read(Primitive device, String name) {
-        return device.parameter(name).map(String::strip).filter(value -> !value.isEmpty() && AgentCatalogue.bundled().find(device.agent())
+        return device.parameter(name).map(String::strip).filter(value -> !value.isEmpty() && hasParameter(device, name));
+    }
+
+    private static boolean hasParameter(Primitive device, String name) {
+        return AgentCatalogue.bundled().find(device.agent())
                 .filter(agent -> agent.parameters().stream().map(Parameter::name).toList().containsAll(List.of(name, "shell_timeout")))
-                .isPresent());
+                .isPresent();
     }
 }

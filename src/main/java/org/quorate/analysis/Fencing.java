@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -266,7 +267,18 @@ public final class Fencing {
         if (levels.isEmpty()) {
             return covering(node).sorted(WITHOUT_LEVELS).map(device -> new Step(Optional.empty(), List.of(device.name()))).toList();
         }
-        return levels.stream().map(level -> new Step(Optional.of(level), level.devices())).toList();
+        Map<Integer, Step> byIndex = new LinkedHashMap<>();
+        for (FencingLevel level : levels) {
+            byIndex.merge(index(level), new Step(Optional.of(level), level.devices()), Fencing::joined);
+        }
+        return List.copyOf(byIndex.values());
+    }
+
+    /// The fencer joins the levels of one target that have the same index.
+    ///
+    /// Source: daemons/fenced/fenced_commands.c (`fenced_register_level`)
+    private static Step joined(Step first, Step second) {
+        return new Step(first.level(), Stream.concat(first.devices().stream(), second.devices().stream()).distinct().toList());
     }
 
     /// Returns the devices on which the fencing of a node relies. A device that only may cover it counts if no other one does.

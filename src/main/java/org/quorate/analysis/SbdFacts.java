@@ -208,8 +208,8 @@ public final class SbdFacts {
     ///
     /// Source: Pacemaker lib/common/watchdog.c (`pcmk__valid_fencing_watchdog_timeout`)
     public boolean isWaitTooShort() {
-        return isWithoutDisks() && !isTimeoutUnknown()
-                && wanted().flatMap(Durations::millis).filter(millis -> millis > 0 && millis < watchdogTimeout()).isPresent();
+        return isRunning() && !isTimeoutUnknown()
+                && wanted().flatMap(Durations::millis).filter(millis -> millis > 0 && millis < timeoutOption()).isPresent();
     }
 
     /// How long Pacemaker waits until it takes a node for dead, in ms; a negative value means twice the watchdog's own time.
@@ -222,9 +222,13 @@ public final class SbdFacts {
     public long watchdogTimeout() {
         Optional<Long> header = topology.cluster().sbd().filter(sbd -> !sbd.disks().isEmpty())
                 .map(sbd -> sbd.header().get("watchdog")).map(seconds -> 1000L * seconds);
-        return header.isPresent() ? header.get()
-                : topology.cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_TIMEOUT")).flatMap(Durations::millis)
-                        .orElse(WATCHDOG_TIMEOUT);
+        return header.orElseGet(this::timeoutOption);
+    }
+
+    /// Pacemaker reads this option even if sbd has disks.
+    private long timeoutOption() {
+        return topology.cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_TIMEOUT")).flatMap(Durations::millis)
+                .orElse(WATCHDOG_TIMEOUT);
     }
 
     /// How long `SBD_DELAY_START` holds back the start of the cluster on a node, in ms.

@@ -74,7 +74,7 @@ public final class RandomMachineRoom {
         designs.fenceEach().property("dc-version", any("2.1.5", "2.1.8"));
         String fallback = any("", "spare", "spare", "watchdog");
         if (fallback.equals("spare")) {
-            designs.fence("spare", "fence_bladecenter", targets.toArray(String[]::new)).param("spare", "username", "admin")
+            designs.fence("spare", "fence_cisco_ucs", targets.toArray(String[]::new)).param("spare", "username", "admin")
                     .param("spare", "password", "x").param("spare", oneIn(6) ? "ipport" : "ip", "22");
             restrict("spare");
         } else if (fallback.equals("watchdog")) {

@@ -2,16 +2,22 @@ package org.quorate.rules.network;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Machine;
+import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.rules.BuiltInRule;
@@ -27,7 +33,31 @@ final class Net04AddressesUnique extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Stream.concat(ofCorosync(facts), facts.endpoints().addressBook().hasDuplicates() ? ambiguous(facts) : Stream.empty());
+        return !facts.endpoints().addressBook().hasDuplicates() ? ofCorosync(facts)
+                : Stream.of(ofCorosync(facts), ambiguous(facts), ofPorts(facts)).flatMap(problems -> problems);
+    }
+
+    /// Reports the duplicates that [#ofCorosync] does not.
+    private static Stream<Problem> ofPorts(Facts facts) {
+        Map<Port, Set<Machine>> machines = new LinkedHashMap<>();
+        for (Machine machine : facts.topology().all(Machine.class).toList()) {
+            for (Port port : machine.ports()) {
+                Optional<String> address = port.fixedAddress().map(Addresses::plain);
+                if (address.isPresent()) {
+                    machines.computeIfAbsent(new Port(port.network(), Optional.empty(), address), _ -> new LinkedHashSet<>()).add(machine);
+                }
+            }
+        }
+        machines.entrySet().removeIf(each -> each.getValue().size() < 2 || facts.topology().all(ClusterNode.class)
+                .filter(node -> node.addresses().contains(each.getKey().address().orElseThrow())).count() > 1);
+        return machines.entrySet().stream().map(each -> ofPorts(each.getKey().address().orElseThrow(), each.getValue()));
+    }
+
+    private static Problem ofPorts(String address, Set<Machine> machines) {
+        String names = Names.listed(machines.stream().map(Machine::name).toList(), 4);
+        String message = "%s have the same address (%s) in one network.".formatted(names, address);
+        return Problem.of(message, machines.stream().map(Machine::id).toList())
+                .withCase("ports").atValue(address).because("Traffic for one of them can reach another.");
     }
 
     /// A destination that has hardware was identified by `wiring` or `place`.

@@ -7,6 +7,7 @@ import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.analysis.addresses.ForeignAddress;
 import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -38,8 +39,17 @@ final class Net21NodesMeet extends BuiltInRule {
                 .map(address -> Problem.of("bindnetaddr is the loopback address %s.".formatted(address))
                         .withCase("loopback").at("bindnetaddr", address)
                         .because("The nodes cannot reach each other, so each node forms its own cluster."));
-        return Stream.of(listed, bound, ResolvedLinks.in(facts),
+        return Stream.of(listed, bound, ResolvedLinks.in(facts), nodes.stream().flatMap(node -> foreign(facts, node)),
                 nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream())).flatMap(each -> each);
+    }
+
+    private static Stream<Problem> foreign(Facts facts, ClusterNode node) {
+        return node.addresses().stream().flatMap(address -> facts.nodes().find(node.name())
+                .flatMap(each -> ForeignAddress.owner(facts, each, address))
+                .map(owner -> Problem.of("The corosync address %s of %s belongs to %s.".formatted(address, node.name(), owner), node.id())
+                        .withCase("foreign").atValue(address).because(
+                                "Corosync finds no local address, so the node never joins the cluster."))
+                .stream());
     }
 
     /// No resource runs if every node is alone, and a node alone never has quorum.

@@ -6,9 +6,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.AgentName;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
+import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
@@ -30,7 +32,11 @@ final class Res18EmptyGroup extends BuiltInRule {
                 .flatMap(each -> fault(each).map(text -> rejected(each, text)).stream());
         Stream<Problem> misplaced = PreservedResources.misplaced(facts.topology()).map(each -> rejected(each,
                 "%s cannot contain %s %s.".formatted(each.owner().name(), each.kind(), each.name())));
-        return Stream.of(emptyGroups(facts), malformed, misplaced).flatMap(problems -> problems);
+        Stream<Problem> withoutAgent = facts.topology().all(Primitive.class)
+                .filter(primitive -> primitive.agent().equals(AgentName.OF_TEMPLATE) && primitive.template().isEmpty())
+                .map(primitive -> Problem.of("Primitive %s has no agent.".formatted(primitive.name()), primitive.id()).withCase("no-agent")
+                        .because("Pacemaker rejects the CIB."));
+        return Stream.of(emptyGroups(facts), malformed, misplaced, withoutAgent).flatMap(problems -> problems);
     }
 
     private static Optional<String> fault(Preserved resource) {

@@ -10,12 +10,15 @@ import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.Reconnection;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
+import org.quorate.text.Identifiers;
 
 final class Res50OperationsDoTheirWork extends BuiltInRule {
 
@@ -24,7 +27,7 @@ final class Res50OperationsDoTheirWork extends BuiltInRule {
     private static final long SHORTEST = 10_000;
 
     Res50OperationsDoTheirWork() {
-        super(declare("RES-50"));
+        super(declare("RES-50").goalImpact(GoalImpact.NODE_LOSS));
     }
 
     @Override
@@ -32,7 +35,7 @@ final class Res50OperationsDoTheirWork extends BuiltInRule {
         return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice()).flatMap(primitive -> Stream.of(
                 primitive.operations().stream().flatMap(operation -> problem(facts, primitive, operation).stream()),
                 Actions.monitors(primitive).flatMap(monitor -> hurried(facts, primitive, monitor).stream()).limit(1),
-                slow(facts, primitive).stream()).flatMap(problems -> problems));
+                slow(facts, primitive).stream(), failingHolders(facts, primitive).stream()).flatMap(problems -> problems));
     }
 
     private static Optional<Problem> problem(Facts facts, Primitive primitive, Operation operation) {
@@ -50,6 +53,18 @@ final class Res50OperationsDoTheirWork extends BuiltInRule {
                         primitive.id())
                 .because("After a failed stop, the resource can run on two nodes and corrupt its data.")
                 .withCase("ignored-stop").at("on-fail", "ignore"));
+    }
+
+    /// The connection to a remote node that is down fails to start on each cluster node in turn.
+    private static Optional<Problem> failingHolders(Facts facts, Primitive connection) {
+        return Reconnection.of(facts, connection.name()).map(Reconnection::onStart)
+                .filter(response -> response == Reconnection.Response.FENCE || response == Reconnection.Response.STANDBY)
+                .map(response -> Problem
+                        .of("The start of remote connection %s has on-fail=%s.".formatted(connection.name(), Identifiers.of(response)),
+                                connection.id())
+                        .because("While %s is down, one cluster node after another is %s.".formatted(connection.name(),
+                                response == Reconnection.Response.FENCE ? "fenced" : "put in standby"))
+                        .withCase("failed-connection").at("on-fail").as(Severity.ERROR));
     }
 
     /// RES-70 reports a stop that has no time for it.

@@ -48,10 +48,11 @@ final class BundleAssignment {
     }
 
     private void child(Rsc child, int own) {
+        boolean canRun = !work.marks(child).contains(Activity.Mark.NOWHERE);
         for (int node = 0; node < work.nodes; node++) {
             if (child.table.at(node) != Scores.ABSENT && node != own) {
                 child.table.replace(node, -Scores.INFINITY, ScoreOrigin.CONTAINER);
-            } else if (node == own && child.table.at(node) != Scores.ABSENT && !FailCounts.reached(work, child, node)) {
+            } else if (node == own && canRun && child.table.at(node) != Scores.ABSENT && !FailCounts.reached(work, child, node)) {
                 child.table.replace(node, Scores.INFINITY, ScoreOrigin.CONTAINER);
             }
         }

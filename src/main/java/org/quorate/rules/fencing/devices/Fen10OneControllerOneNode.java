@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.NvSet;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
 import org.quorate.rules.GoalImpact;
@@ -39,12 +41,20 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
     /// A host map, `pcmk_host_argument` and rules can each give another controller for each node.
     private static Optional<Problem> forSeveral(Facts facts, FenceDevice device) {
         List<String> nodes = device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
-        boolean varies = !device.ports().isEmpty() || device.primitive().parameter("pcmk_host_argument").isPresent()
+        boolean varies = !device.ports().isEmpty() && !ignoresPorts(device)
+                || device.primitive().parameter("pcmk_host_argument").isPresent()
                 || device.primitive().instanceAttributes().stream().anyMatch(set -> set.rule().isPresent());
         return nodes.size() < 2 || varies ? Optional.empty() : Optional.of(Problem.of("%s uses one BMC (%s) for %s."
                 .formatted(device.name(), device.address().orElseThrow(), Names.listed(nodes, 3)), device.primitive().id())
                 .at(device.addressParameter())
                 .because("The BMC always powers off the same host, whichever node must be fenced."));
+    }
+
+    /// An agent that has `port_as_ip` reads a port only as its address, and only if that parameter is set.
+    private static boolean ignoresPorts(FenceDevice device) {
+        String parameter = "port_as_ip";
+        return AgentCatalogue.bundled().find(device.primitive().agent()).flatMap(agent -> agent.parameter(parameter)).isPresent()
+                && Stream.of(parameter, "port-as-ip").noneMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name));
     }
 
     private static String controller(FenceDevice device) {

@@ -75,6 +75,9 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
         if (isOutsideItsNetwork(facts, host, device.address().orElseThrow())) {
             return own.map(problem::fix).orElse(problem);
         }
+        if (!facts.endpoints().addressBook().owners(device.address().orElseThrow()).isEmpty()) {
+            return own.map(problem::choice).orElse(problem);
+        }
         return own.map(edit -> problem.choice(edit).choice(Remedy.change(
                 "Set the BMC address of %s to %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
                 Host.class, each -> each.withController(each.controller().map(controller -> controller.withAddress(device.address()))))))

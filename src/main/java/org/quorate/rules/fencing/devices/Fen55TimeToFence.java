@@ -17,10 +17,12 @@ import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Platform;
 import org.quorate.analysis.TimedStep;
 import org.quorate.analysis.WatchdogWait;
+import org.quorate.finding.Severity;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 
 /// Reports fencing that may time out. FEN-40 and FEN-58 report the devices that always do.
@@ -37,6 +39,12 @@ final class Fen55TimeToFence extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        FenceTimeouts.Limit ofAll = facts.fenceTimeouts().ofAll();
+        if (ofAll.millis() == 0 && facts.fencing().isEnabled()) {
+            return Stream.of(Problem.of("%s is 0, so all fencing times out at once.".formatted(ofAll.option())).withCase("zero")
+                    .at(ofAll.option()).as(Severity.ERROR).because("Pacemaker gives up before it has found a fence device.")
+                    .fix(Remedy.removeProperty(ofAll.option())));
+        }
         WatchdogWait wait = new WatchdogWait(facts);
         Stream<Problem> ofDevices = Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
                 .flatMap(device -> ofDevice(facts, device).stream()), beforeMembership(facts));

@@ -21,17 +21,19 @@ final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().filter(FenceDevice::enabled)
-                .flatMap(device -> Stream.concat(refused(device), longWait(facts, device).stream()))
+                .flatMap(device -> Stream.concat(refused(facts, device), longWait(facts, device).stream()))
                 .map(problem -> problem.because("The device cannot fence any node."));
     }
 
-    private static Stream<Problem> refused(FenceDevice device) {
-        return FenceValues.refused(device).map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
-                .withCase(switch (refusal.kind()) {
-                    case NOT_A_NUMBER -> "not-a-number";
-                    case UNKNOWN_WORD -> "unknown-word";
-                    case URL -> "url";
-                }));
+    private static Stream<Problem> refused(Facts facts, FenceDevice device) {
+        return FenceValues.refused(facts, device)
+                .map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
+                        .withCase(switch (refusal.kind()) {
+                            case NOT_A_NUMBER -> "not-a-number";
+                            case UNKNOWN_WORD -> "unknown-word";
+                            case URL -> "url";
+                            case UNUSABLE -> "unusable";
+                        }));
     }
 
     /// FEN-40 reports an SBD device that times out without such a parameter.

@@ -4,10 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceActions.Substitution;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.edit.Edit;
@@ -37,7 +40,18 @@ final class Fen64ActionsStopTheNode extends BuiltInRule {
                 }
             }
         }
-        return nodesByCause.entrySet().stream().map(entry -> problem(entry.getKey(), List.copyOf(entry.getValue())));
+        return Stream.concat(nodesByCause.entrySet().stream().map(entry -> problem(entry.getKey(), List.copyOf(entry.getValue()))),
+                facts.fencing().devices().stream().filter(FenceDevice::enabled).flatMap(device -> fencingMonitor(device).stream()));
+    }
+
+    /// A monitor has no target, so only a device for a single host can carry out such an action.
+    private static Optional<Problem> fencingMonitor(FenceDevice device) {
+        String parameter = "pcmk_monitor_action";
+        return device.primitive().parameter(parameter)
+                .filter(action -> device.agent() == FenceAgent.CONTROLLER && action.matches("(?i)off|reboot"))
+                .map(action -> Problem.of("%s has %s=%s.".formatted(device.name(), parameter, action), device.primitive().id())
+                        .withCase("monitor").at(parameter).because("Each start and monitor of the device powers off a healthy host.")
+                        .choice(ResourceRemedy.setParameter(device.primitive(), parameter, "monitor")));
     }
 
     private static Problem problem(List<Substitution> cause, List<String> nodes) {

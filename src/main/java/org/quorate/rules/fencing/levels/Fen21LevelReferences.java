@@ -31,6 +31,10 @@ final class Fen21LevelReferences extends BuiltInRule {
     }
 
     private static Stream<Problem> devices(Facts facts, FencingLevel level) {
+        if (level.devices().isEmpty()) {
+            return Stream.of(Problem.of("Fencing level %s has no device.".formatted(level.name()), level.id()).withCase("empty")
+                    .because("Pacemaker rejects the CIB.").choice(FenceRemedy.removeLevel(level)));
+        }
         return level.devices().stream().distinct().filter(name -> facts.fencing().device(name).isEmpty()
                 && !(name.equals(Fencing.WATCHDOG) && facts.fencing().isByWatchdog())).map(name -> missing(facts, level, name));
     }

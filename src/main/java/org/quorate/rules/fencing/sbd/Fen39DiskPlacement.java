@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.MissingData;
@@ -29,7 +31,14 @@ final class Fen39DiskPlacement extends BuiltInRule {
     public Stream<Problem> check(Facts facts) {
         List<String> disks = facts.sbd().disks().value().orElse(List.of());
         return Stream.concat(disks.stream().flatMap(disk -> Stream.concat(unsuitable(disk).stream(), hidden(facts, disk))),
-                disks.isEmpty() ? Stream.empty() : servedByCluster(facts, disks));
+                disks.isEmpty() ? Stream.empty() : Stream.concat(servedByCluster(facts, disks), mounted(facts, disks)));
+    }
+
+    private static Stream<Problem> mounted(Facts facts, List<String> disks) {
+        return facts.topology().all(Primitive.class).filter(resource -> facts.agent(resource).is(AgentTrait.MOUNT))
+                .flatMap(mount -> mount.parameter("device").filter(disks::contains).stream()
+                        .map(disk -> Problem.of("%s mounts SBD disk %s.".formatted(mount.name(), disk), mount.id()).withCase("mounted")
+                                .atValue(disk).because("sbd and the file system overwrite each other.")));
     }
 
     private static Stream<Problem> servedByCluster(Facts facts, List<String> disks) {

@@ -45,9 +45,9 @@ final class Fen41WatchdogTimeout extends BuiltInRule {
         String option = sbd.option();
         if (sbd.hasDisks()) {
             return Stream.of(Problem.of("%s is set, but SBD uses disks.".formatted(option)).withCase("disks").at(option)
-                    .because(
-                            "A node that still reads its disks keeps running, but is assumed fenced if its fence devices fail.")
-                    .as(Severity.WARNING).fix(Remedy.removeProperty(option)));
+                    .because(sbd.isWaitTooShort() ? "Pacemaker refuses to start with a value below SBD_WATCHDOG_TIMEOUT."
+                            : "A node that still reads its disks keeps running, but is assumed fenced if its fence devices fail.")
+                    .as(sbd.isWaitTooShort() ? Severity.ERROR : Severity.WARNING).fix(Remedy.removeProperty(option)));
         }
         long watchdog = sbd.watchdogTimeout();
         return sbd.wanted().flatMap(Durations::millis)

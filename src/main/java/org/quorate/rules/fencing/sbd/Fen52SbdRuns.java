@@ -27,15 +27,21 @@ final class Fen52SbdRuns extends BuiltInRule {
                     .choice(Edit.of("Add diskless SBD", design -> Changes.cluster(design,
                             cluster -> cluster.withSbd(Optional.of(SbdDefaults.initial()))))));
         }
-        return !facts.sbd().isAbsent() ? Stream.empty()
+        return !facts.sbd().isAbsent() && !isForgotten(facts) ? Stream.empty()
                 : facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.SBD && device.enabled())
-                        .map(Fen52SbdRuns::problem);
+                        .map(device -> isForgotten(facts) ? unconfigured(device) : problem(device));
     }
 
     /// A drawn design says everything that its cluster has; of an imported one FEN-41 speaks.
     private static boolean isForgotten(Facts facts) {
         return facts.topology().cluster().sbd().isEmpty() && facts.origins().sbd()
                 && facts.topology().cluster().property("have-watchdog").isEmpty();
+    }
+
+    private static Problem unconfigured(FenceDevice device) {
+        return Problem.of("%s fences through SBD disks, but the design has no SBD configuration.".formatted(device.name()),
+                device.primitive().id()).withCase("not-configured")
+                .because("Without sbd, the target never reads its fencing message and is not reset.");
     }
 
     private static Problem problem(FenceDevice device) {

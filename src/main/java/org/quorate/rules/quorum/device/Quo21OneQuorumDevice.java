@@ -2,6 +2,7 @@ package org.quorate.rules.quorum.device;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.model.QuorumDevice;
 import org.quorate.rules.BuiltInRule;
@@ -10,6 +11,8 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 
 final class Quo21OneQuorumDevice extends BuiltInRule {
+
+    private static final String FORCED = "force_ip_version";
 
     Quo21OneQuorumDevice() {
         super(declare("QUO-21").goalImpact(GoalImpact.NODE_LOSS));
@@ -27,6 +30,19 @@ final class Quo21OneQuorumDevice extends BuiltInRule {
                 .map(device -> Problem.of("Quorum device %s requires a cluster name, but cluster_name is not set."
                         .formatted(device.name()), device.id()).withCase("no-cluster-name")
                         .because("qnetd identifies the cluster by its name, so the device cannot vote."));
-        return Stream.concat(surplus, nameless);
+        Stream<Problem> unreachable = devices.stream().filter(Quo21OneQuorumDevice::forcesOtherVersion)
+                .map(device -> Problem.of("Quorum device %s has %s=%s, but its qnetd host has the address %s."
+                        .formatted(device.name(), FORCED, device.net().get(FORCED), device.net().get("host")), device.id())
+                        .withCase("ip-version").at(FORCED).because("The nodes cannot connect to qnetd, so the device cannot vote."));
+        return Stream.of(surplus, nameless, unreachable).flatMap(problems -> problems);
+    }
+
+    private static boolean forcesOtherVersion(QuorumDevice device) {
+        String host = device.net().getOrDefault("host", "");
+        return switch (device.net().getOrDefault(FORCED, "0")) {
+            case "4" -> host.contains(":");
+            case "6" -> IpAddress.parseV4(host).isPresent();
+            default -> false;
+        };
     }
 }

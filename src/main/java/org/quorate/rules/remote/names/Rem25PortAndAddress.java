@@ -13,6 +13,7 @@ import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.ForeignAddress;
 import org.quorate.analysis.addresses.PortAddresses;
 import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
@@ -22,6 +23,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
@@ -30,7 +32,7 @@ import org.quorate.text.Names;
 final class Rem25PortAndAddress extends BuiltInRule {
 
     Rem25PortAndAddress() {
-        super(declare("REM-25"));
+        super(declare("REM-25").goalImpact(GoalImpact.ANY));
     }
 
     @Override
@@ -111,6 +113,10 @@ final class Rem25PortAndAddress extends BuiltInRule {
                 .formatted(capital(remote.node()), written, actual), remote.node().element())
                 .because("The cluster connects to the wrong host, or to none.")
                 .withCase("other-address").at(remote.addressOption());
+        Optional<String> owner = ForeignAddress.owner(facts, remote.node(), written);
+        if (owner.isPresent()) {
+            problem = problem.because("That address belongs to %s.".formatted(owner.get())).as(Severity.ERROR);
+        }
         for (String address : drawn) {
             problem = problem.choice(set(remote, remote.addressOption(), Addresses.plain(address)));
         }
