@@ -849,8 +849,8 @@ resourceDefaults.remote-connect-timeout:
   source: Pacemaker, lib/pengine/unpack.c (expand_remote_meta)
 
 meta.requires:
-  excuses: [set fencing unfencing, set nothing quorum of nginx remote, set nothing quorum for data in bundle]
-  why: The resource or its container waits for fencing, or it writes no data. A remote connection requires only quorum by default.
+  excuses: [set fencing unfencing, set nothing quorum of nginx remote]
+  why: The resource waits for fencing, or writes no data. A remote connection requires only quorum by default.
   source: Pacemaker Explained, Resource Meta-Attributes
 
 resourceDefaults.requires:
