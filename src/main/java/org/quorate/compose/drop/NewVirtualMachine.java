@@ -17,6 +17,7 @@ import org.quorate.compose.Words;
 import org.quorate.compose.naming.GeneratedValues;
 import org.quorate.compose.services.Location;
 import org.quorate.model.AgentName;
+import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.Foreign;
 import org.quorate.model.Host;
@@ -28,7 +29,9 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
 
 /// Creates the virtual machines of the palette.
 final class NewVirtualMachine {
@@ -98,13 +101,27 @@ final class NewVirtualMachine {
         if (node.isPresent() && !node.get().isClusterNode()) {
             Edit adding = Edit.put("Add virtual machine " + vm.name(), made);
             Offer placed = new Location(draft.next(adding.apply(draft.design())), resource.name(), fresh).on("it", node.get(), vm.id()).getFirst();
-            return new Offer(vm.name() + " becomes a " + what + "; " + placed.effect(), adding.then(placed.edit()), placed.shows());
+            Edit edit = adding.then(placed.edit());
+            return new Offer(vm.name() + " becomes a " + what + "; " + placed.effect(), withHypervisors(edit, resource), placed.shows());
         }
         Location location = new Location(draft, resource.name(), fresh);
         made.add(location.onClusterNodes());
         node.ifPresent(host -> made.add(location.preference(host.name())));
         String where = node.map(host -> "; it will prefer " + host.name() + " (score " + Location.PREFERENCE.text() + ")").orElse("; the cluster chooses its host");
         return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
+    }
+
+    /// Gives the hypervisor of the cluster's hosts to the other hosts that can run a new VM.
+    private Edit withHypervisors(Edit adding, Primitive vm) {
+        Optional<String> hypervisor = draft.all(Host.class).flatMap(host -> host.hypervisor().stream()).findFirst();
+        List<Host> lacking = draft.next(adding.apply(draft.design())).facts().locations().allowed(vm).stream()
+                .flatMap(node -> draft.topology().find(node.machine(), Host.class).stream()).filter(host -> host.hypervisor().isEmpty())
+                .map(host -> Components.with(host, "hypervisor", hypervisor)).toList();
+        if (hypervisor.isEmpty() || lacking.isEmpty()) {
+            return adding;
+        }
+        String names = Names.listed(lacking.stream().map(Host::name).toList());
+        return adding.then(Edit.put("", lacking)).assuming(List.of(new Assumed("hypervisor", hypervisor.get() + " on " + names)));
     }
 
     private Offer member(Optional<Element> place) {
