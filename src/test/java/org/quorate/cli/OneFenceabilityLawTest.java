@@ -16,6 +16,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.MachineTable;
@@ -52,7 +53,8 @@ class OneFenceabilityLawTest {
             Event failure = new Event.Fail(Part.of(node.machine().orElse(node.element())));
             for (FencingPlan.Duty duty : WhatIf.of(facts).plan(List.of(failure)).duties()) {
                 if (duty.target().equals(node) && node.kind() != Node.Kind.GUEST) {
-                    assertThat(NodeFenceability.of(facts, node).isImpossible()).as(node.name()).isEqualTo(!duty.isPossible());
+                    boolean isStopped = duty.isPossible() && FenceEffects.of(facts).miss(node, duty.outlook().devices()).isEmpty();
+                    assertThat(NodeFenceability.of(facts, node).isImpossible()).as(node.name()).isEqualTo(!isStopped);
                 }
             }
         }
