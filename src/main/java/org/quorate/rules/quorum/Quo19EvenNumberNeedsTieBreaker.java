@@ -27,12 +27,18 @@ final class Quo19EvenNumberNeedsTieBreaker extends BuiltInRule implements Requir
         if (nodes < 4 || nodes % 2 == 1 || facts.topology().quorumDevice().isPresent() || facts.votes().tieBreaker()) {
             return Stream.empty();
         }
-        if (facts.votes().quorum() <= nodes / 2) {
+        Set<Integer> weights = Set.copyOf(facts.votes().nodes().values());
+        if (weights.size() != 1) {
+            // With unequal votes, the number of nodes does not decide a split.
+            return Stream.empty();
+        }
+        int half = nodes / 2 * weights.iterator().next();
+        if (facts.votes().quorum() <= half) {
             // QUO-15 speaks of an expected_votes that lets both halves go on
             return Stream.empty();
         }
         return Stream.of(TieBreaker.problem("The cluster has an even number of nodes (%d) but no quorum device or tie breaker.".formatted(nodes),
                 "After an even split, each partition has %d of %d votes (%d required), so both lose quorum."
-                        .formatted(nodes / 2, facts.votes().expected(), facts.votes().quorum()), facts, required));
+                        .formatted(half, facts.votes().expected(), facts.votes().quorum()), facts, required));
     }
 }

@@ -165,8 +165,8 @@ final class RemoteConsequences {
 
     private static Gap race() {
         return new Gap(RACE, "yes",
-                "Without reconnect_interval, Pacemaker reconnects to a fenced remote node at once: assuming that resources start first. "
-                        + "Otherwise, they wait until all attempts have failed (REM-33)");
+                "No reconnect_interval is in effect, so Pacemaker reconnects to a fenced remote node at once: assuming that resources "
+                        + "start first. Otherwise, they wait until all attempts have failed (REM-33)");
     }
 
     private static Gap endlessAttempts() {

@@ -3,7 +3,6 @@ package org.quorate.rules.fencing.devices;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
@@ -19,10 +18,10 @@ final class Fen27NotBySoftwareAlone extends BuiltInRule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Cause.NEEDS_SYSTEM))
-                .map(row -> Problem.of("Every fence device of " + row.node().name()
+                .map(row -> Problem.of("Every attempt to fence " + row.node().name()
                         + " needs a response from the node's own operating system.", row.node().element())
-                        .because("If the node hangs, it cannot be fenced by " + row.possible().stream().flatMap(way -> way.cells().stream())
-                                .map(FencingMatrix.Cell::device).distinct()
+                        .because("If the node hangs, it cannot be fenced by " + row.possible().stream()
+                                .map(way -> String.join(" + ", way.devices())).distinct()
                                 .collect(Collectors.joining(", ")) + "."));
     }
 }
