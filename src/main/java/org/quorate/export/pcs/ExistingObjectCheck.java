@@ -90,7 +90,10 @@ final class ExistingObjectCheck {
         // A node always exists, and the commands set its values.
         for (XmlElement xml : cib.root().all().filter(each -> !each.name().equals("node") && each.attribute("id").isPresent()).toList()) {
             cib.origin().apply(xml).filter(id -> written.contains(id) || chosen.contains(id)).flatMap(topology::find)
-                    .ifPresent(element -> lines.addAll(comparison(element, xml)));
+                    .ifPresent(element -> {
+                        lines.addAll(comparison(element, xml));
+                        lines.addAll(ownersOfMembers(element));
+                    });
         }
         if (!lines.isEmpty()) {
             text.line("");
@@ -113,8 +116,25 @@ final class ExistingObjectCheck {
         Optional<String> pathOfAnyName = element instanceof Constraint || element instanceof FencingLevel ? RepeatableSteps.path(element)
                 : Optional.empty();
         String path = pathOfAnyName.orElse(xml.name() + where("id", xml.attribute("id").orElseThrow()));
+        return requiring(ConfigurationValues.key("", xml).title(), path, values);
+    }
+
+    /// pcs would take a member out of another group, and delete that group with its settings if it is then empty.
+    private static List<String> ownersOfMembers(Element element) {
         List<String> lines = new ArrayList<>();
-        lines.add("if exists " + ShellQuoting.words(List.of(ConfigurationValues.key("", xml).title(), path)) + "; then");
+        if (element instanceof Group || element instanceof Clone) {
+            String isFree = "parent::resources or parent::*" + where("id", element.name());
+            for (String member : Resources.children((Resource) element)) {
+                StatedValue owner = new StatedValue("in " + element.name() + ", or in no group, clone or bundle", isFree);
+                lines.addAll(requiring("resource " + member, "primitive" + where("id", member), List.of(owner)));
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> requiring(String title, String path, List<StatedValue> values) {
+        List<String> lines = new ArrayList<>();
+        lines.add("if exists " + ShellQuoting.words(List.of(title, path)) + "; then");
         values.forEach(value -> lines.add(INDENTATION + "require " + ShellQuoting.words(List.of(value.label(), value.condition()))));
         lines.add("fi");
         return lines;

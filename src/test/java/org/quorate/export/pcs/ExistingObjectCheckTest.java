@@ -128,6 +128,18 @@ class ExistingObjectCheckTest {
     }
 
     @Test
+    void aGroupTakesNoMemberFromAnotherGroup() throws Exception {
+        String before = cib(Designs.cluster().nodes(2).resource("a").resource("b").group("g", "a").group("parked", "b").design());
+        Files.writeString(work(), before);
+        Design design = Designs.cluster().nodes(2).resource("a").resource("b").group("g", "a", "b").design();
+
+        Outcome outcome = run(design, selection(design, "g").withNeeds(design.topology()));
+
+        assertThat(outcome.error()).startsWith("resource b differs from the design. Expected: in g, or in no group");
+        assertThat(work()).hasContent(before);
+    }
+
+    @Test
     void aNeededObjectIsNotComparedButOneOfASectionIs() throws Exception {
         Design design = everyKind();
         Files.writeString(work(), cib(design).replace("score=\"100\"", "score=\"5\""));
