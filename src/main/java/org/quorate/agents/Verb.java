@@ -86,7 +86,7 @@ public enum Verb {
     /// the name by which a fence agent finds its target; only in the built-in catalogue
     LOOKS_UP(1, List.of("host-name")),
     /// how long a fence agent takes, and when it gives up; only in the built-in catalogue
-    TIMING(2, List.of("typical", "slow", "before", "after", "switches", "gives-up", "limit")),
+    TIMING(2, List.of("typical", "slow", "before", "after", "poll", "switches", "gives-up", "limit")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset")),
     /// the programs on root's PATH that it needs, where `a|b` means either; only in the built-in catalogue

@@ -15,7 +15,7 @@ import org.quorate.text.Identifiers;
 
 /// How long one call of a fence device's agent takes, by the `timing` statements of the catalogue. Times are in ms.
 ///
-/// Source: fence-agents lib/fencing.py.py (`check_input`, `run_delay`, `fence_action`)
+/// Source: fence-agents lib/fencing.py.py (`check_input`, `run_delay`, `fence_action`, `async_set_multi_power_fn`)
 public final class FenceAgentTimes {
 
     private static final long SECOND = 1000;
@@ -24,6 +24,8 @@ public final class FenceAgentTimes {
     private final AgentBehaviour agent;
     private final AgentBehaviour method;
     private final Optional<Wait> delay;
+    /// The pause between two checks of the power, if the typical time is too short to include it.
+    private final Optional<Wait> longPoll;
     private final long typical;
     private final Optional<Long> silence;
     private final List<Wait> waits = new ArrayList<>();
@@ -58,7 +60,9 @@ public final class FenceAgentTimes {
                 device.description().of(device.name(), name -> device.primitive().parameter(name).or(() -> preset(name)));
         int switches = plugs * withDefaults.value(Verb.TIMING, "switches").flatMap(Numbers::integer).orElse(2);
         long pause = setting("after").map(Setting::value).orElse(0L);
-        long work = device.agent() == FenceAgent.SBD ? sbd.messageWait().orElse(SbdFacts.MESSAGE_WAIT) : time("typical");
+        long usual = device.agent() == FenceAgent.SBD ? sbd.messageWait().orElse(SbdFacts.MESSAGE_WAIT) : time("typical");
+        longPoll = configured("poll", 1).filter(poll -> poll.millis() > usual);
+        long work = usual + longPoll.map(Wait::millis).orElse(0L);
         typical = work + switches * pause;
 
         int switchesWithinTimeout = timeouts.action(device).equals("reboot") ? switches : plugs;
@@ -78,13 +82,17 @@ public final class FenceAgentTimes {
         List<Wait> all = new ArrayList<>(waits);
         message.ifPresent(all::addFirst);
         long sum = all.stream().mapToLong(Wait::millis).sum();
-        String settings = all.stream().map(Wait::words).collect(Collectors.joining(" + "));
-        TimedStep stated = new TimedStep(sum, TimedStep.Basis.STATED, settings, limit.millis(), limit.option());
+        TimedStep stated = new TimedStep(sum, TimedStep.Basis.STATED, words(all), limit.millis(), limit.option());
         if (message.isPresent() || (sum > 0 && stated.timesOut())) {
             return stated;
         }
-        String source = (time("slow") > 0 ? "a slow power cycle" : "its typical time") + (sum > 0 ? " with " + settings : "");
+        longPoll.ifPresent(all::add);
+        String source = (time("slow") > 0 ? "a slow power cycle" : "its typical time") + (all.isEmpty() ? "" : " with " + words(all));
         return new TimedStep(estimate, TimedStep.Basis.ESTIMATED, source, limit.millis(), limit.option());
+    }
+
+    private static String words(List<Wait> waits) {
+        return waits.stream().map(Wait::words).collect(Collectors.joining(" + "));
     }
 
     /// Under Pacemaker, most agents disable their own timeouts. Only the programs that they call can then give up.

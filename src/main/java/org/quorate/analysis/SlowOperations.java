@@ -23,13 +23,24 @@ public final class SlowOperations {
     private SlowOperations(Facts facts) {
         for (Primitive primitive : facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice()).toList()) {
             for (String action : actions(facts, primitive)) {
-                Optional<TimedStep> slow = OperationTimes.step(facts, primitive, action).filter(TimedStep::mayTimeOut);
-                if (slow.isPresent()) {
-                    byResource.computeIfAbsent(primitive.name(), _ -> new ArrayList<>()).add(new Slow(primitive, action, slow.get()));
-                }
+                OperationTimes.step(facts, primitive, action).ifPresent(step -> addIfSlow(primitive, action, step));
             }
         }
+        facts.topology().all(Bundle.class).forEach(bundle -> addContainer(facts, OperationTimes.container(bundle)));
         anyTimesOut = all().stream().anyMatch(each -> each.step().timesOut());
+    }
+
+    /// Predictions cannot follow the failure of a container's operation, so its time counts only as an estimate.
+    private void addContainer(Facts facts, Primitive container) {
+        for (String action : List.of("start", "stop")) {
+            OperationTimes.step(facts, container, action).map(TimedStep::asEstimate).ifPresent(step -> addIfSlow(container, action, step));
+        }
+    }
+
+    private void addIfSlow(Primitive primitive, String action, TimedStep step) {
+        if (step.mayTimeOut()) {
+            byResource.computeIfAbsent(primitive.name(), _ -> new ArrayList<>()).add(new Slow(primitive, action, step));
+        }
     }
 
     public static SlowOperations of(Facts facts) {

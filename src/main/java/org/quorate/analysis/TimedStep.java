@@ -23,6 +23,10 @@ public record TimedStep(long duration, Basis basis, String source, long timeout,
         return duration >= timeout;
     }
 
+    TimedStep asEstimate() {
+        return new TimedStep(duration, Basis.ESTIMATED, source, timeout, option);
+    }
+
     /// Returns the time until the step has succeeded or failed.
     public long elapsed() {
         return timesOut() ? timeout : duration;

@@ -59,9 +59,14 @@ final class ContainerTimeouts {
         boolean isStopShort = shortfalls.stream().anyMatch(each -> each.action().equals("stop"));
         String advised = Durations.seconds(shortfalls.stream().mapToLong(Shortfall::advised).max().orElseThrow());
         Problem explained = isStopShort ? problem.because(Res23TimeToStartAndStop.afterStop(facts)) : problem;
+        return withDefaultTimeout(facts, explained, advised);
+    }
+
+    /// Offers to raise the default timeout, unless rules choose between several.
+    static Problem withDefaultTimeout(Facts facts, Problem problem, String timeout) {
         boolean hasRules = facts.topology().cluster().operationDefaults().stream().anyMatch(set -> set.rule().isPresent());
-        return hasRules ? explained : explained.choice(Edit.of("Set the default timeout of all operations to " + advised,
+        return hasRules ? problem : problem.choice(Edit.of("Set the default timeout of all operations to " + timeout,
                 design -> Changes.cluster(design, cluster -> cluster
-                        .withOperationDefaults(NvSet.with(cluster.operationDefaults(), "timeout", Optional.of(Value.of(advised)))))));
+                        .withOperationDefaults(NvSet.with(cluster.operationDefaults(), "timeout", Optional.of(Value.of(timeout)))))));
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.SlowOperations.Slow;
 import org.quorate.analysis.TimedStep;
+import org.quorate.model.Bundle;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
@@ -28,7 +29,8 @@ final class SlowOperationProblem {
     /// Resources of one agent with the same times are one finding.
     static Stream<Problem> all(Facts facts, Predicate<TimedStep> which) {
         List<Slow> slow = SlowOperations.of(facts).all().stream().filter(each -> which.test(each.step())).toList();
-        return Problem.byCause(slow, each -> List.of(each.primitive().agent(), each.action(), each.step()), alike -> problem(facts, alike));
+        return Problem.byCause(slow, each -> List.of(each.primitive().agent(), isContainer(facts, each), each.action(), each.step()),
+                alike -> problem(facts, alike));
     }
 
     private static Problem problem(Facts facts, List<Slow> alike) {
@@ -40,6 +42,9 @@ final class SlowOperationProblem {
             problem = problem.because(Res23TimeToStartAndStop.afterStop(facts));
         }
         String timeout = Durations.seconds(sufficient(first));
+        if (isContainer(facts, first)) {
+            return ContainerTimeouts.withDefaultTimeout(facts, problem, timeout);
+        }
         Edit edit = alike.stream().map(each -> allow(each, timeout)).reduce(Edit::then).orElseThrow();
         return (isBoot(first) ? problem.at(first.step().option()) : problem.atOperation(first.action()))
                 .fix("Set the %s of %s to %s".formatted(first.step().option(), names, timeout), edit);
@@ -54,6 +59,10 @@ final class SlowOperationProblem {
     private static Edit allow(Slow slow, String timeout) {
         return isBoot(slow) ? Remedy.setMeta(slow.primitive(), slow.step().option(), timeout)
                 : OperationRemedy.allow(slow.primitive(), Map.of(slow.action(), timeout));
+    }
+
+    private static boolean isContainer(Facts facts, Slow slow) {
+        return facts.topology().all(Bundle.class).anyMatch(bundle -> bundle.id().equals(slow.primitive().id()));
     }
 
     private static boolean isBoot(Slow slow) {

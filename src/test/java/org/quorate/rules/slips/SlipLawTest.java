@@ -27,7 +27,6 @@ import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.rules.slips.HarmlessSlips.Excuse;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.schedule.KnownDifferences;
 
 /// After one slip in a sound design, the file is refused, the check fails, or a goal is no longer plainly met, unless the table of
 /// harmless slips says why the design is still sound.
@@ -52,7 +51,7 @@ class SlipLawTest {
 
     /// An excused slip satisfies the law whatever its result, so the sample has only others.
     @Test
-    void holdsForASample() throws IOException {
+    void holdsForASample() {
         RelevantSlips harmful = new RelevantSlips(slips.all().stream().filter(slip -> harmless.excusing(slip).isEmpty()).toList());
 
         verify(harmful.sample(1, 150));
@@ -60,7 +59,7 @@ class SlipLawTest {
 
     @Tag("full")
     @Test
-    void holdsForAllSlips() throws IOException {
+    void holdsForAllSlips() {
         Set<Excuse> used = verify(slips.sample(2, ProofSize.CURRENT.of(slips.all().size())));
 
         if (ProofSize.CURRENT.isFull()) {
@@ -95,8 +94,8 @@ class SlipLawTest {
     }
 
     /// @return the excuses of the slips that pass
-    private Set<Excuse> verify(List<Slip> sample) throws IOException {
-        KnownDifferences known = new KnownDifferences("slips/known-failures");
+    private Set<Excuse> verify(List<Slip> sample) {
+        List<Slip> unexcused = new ArrayList<>();
         Set<Excuse> used = new HashSet<>();
         List<Slip> excused = new ArrayList<>();
         for (Slip slip : sample) {
@@ -105,13 +104,13 @@ class SlipLawTest {
             if (passes && !excuses.isEmpty()) {
                 used.addAll(excuses);
                 excused.add(slip);
+            } else if (passes) {
+                unexcused.add(slip);
             }
-            known.add(slip.toString().replace(' ', '/'), "slip", passes && excuses.isEmpty() ? List.of("passes") : List.of());
         }
         System.out.printf("%d slips, of which %d pass as harmless by %d rows%n", sample.size(), excused.size(),
                 used.stream().map(Excuse::key).distinct().count());
-        known.verify();
-        assertThat(known.linesWithoutReason()).isEmpty();
+        assertThat(unexcused).as("harmful slips that pass").isEmpty();
         return used;
     }
 

@@ -34,13 +34,36 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
         Map<String, List<FenceDevice>> byController = facts.fencing().devices().stream()
                 .filter(device -> device.agent() == FenceAgent.CONTROLLER && device.address().isPresent())
                 .collect(Collectors.groupingBy(Fen10OneControllerOneNode::controller, LinkedHashMap::new, Collectors.toList()));
-        return byController.values().stream().flatMap(same -> same.stream().map(FenceDevice::targets).distinct().count() > 1
-                ? Stream.of(problem(facts, same)) : same.stream().flatMap(device -> forSeveral(facts, device).stream()));
+        Stream<Problem> ofAddresses =
+                byController.values().stream().flatMap(same -> same.stream().map(FenceDevice::targets).distinct().count() > 1
+                        ? Stream.of(problem(facts, same)) : same.stream().flatMap(device -> forSeveral(facts, device).stream()));
+        return Stream.concat(ofAddresses, facts.fencing().devices().stream().flatMap(device -> oneCable(facts, device).stream()));
+    }
+
+    /// The agent uses the cable of the node that runs it, so one device can serve two nodes that reset each other.
+    ///
+    /// Source: fence-agents agents/rcd_serial/fence_rcd_serial.py
+    private static Optional<Problem> oneCable(Facts facts, FenceDevice device) {
+        if (device.agent() != FenceAgent.CONTROLLER || !hasParameter(device, "serial_port")) {
+            return Optional.empty();
+        }
+        List<String> nodes = targetNodes(facts, device);
+        return nodes.size() <= 2 ? Optional.empty() : Optional.of(
+                Problem.of("%s uses one reset cable for %s.".formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id())
+                        .withCase("cable").because("The agent resets the host at the end of the cable, whichever node must be fenced."));
+    }
+
+    private static List<String> targetNodes(Facts facts, FenceDevice device) {
+        return device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
+    }
+
+    private static boolean hasParameter(FenceDevice device, String parameter) {
+        return AgentCatalogue.bundled().find(device.primitive().agent()).flatMap(agent -> agent.parameter(parameter)).isPresent();
     }
 
     /// A host map, `pcmk_host_argument` and rules can each give another controller for each node.
     private static Optional<Problem> forSeveral(Facts facts, FenceDevice device) {
-        List<String> nodes = device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
+        List<String> nodes = targetNodes(facts, device);
         boolean varies = !device.ports().isEmpty() && !ignoresPorts(device)
                 || device.primitive().parameter("pcmk_host_argument").isPresent()
                 || device.primitive().instanceAttributes().stream().anyMatch(set -> set.rule().isPresent());
@@ -53,7 +76,7 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
     /// An agent that has `port_as_ip` reads a port only as its address, and only if that parameter is set.
     private static boolean ignoresPorts(FenceDevice device) {
         String parameter = "port_as_ip";
-        return AgentCatalogue.bundled().find(device.primitive().agent()).flatMap(agent -> agent.parameter(parameter)).isPresent()
+        return hasParameter(device, parameter)
                 && Stream.of(parameter, "port-as-ip").noneMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name));
     }
 

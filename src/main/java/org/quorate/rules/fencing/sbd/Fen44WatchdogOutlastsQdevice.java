@@ -7,6 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.Numbers;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
@@ -19,6 +20,8 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
 
     /// ms, by default; corosync-qdevice(8)
     private static final int SYNC_TIMEOUT = 30_000;
+    private static final String TIMEOUT = "timeout";
+    private static final long LONGEST_HEARTBEAT = 120_000;
 
     Fen44WatchdogOutlastsQdevice() {
         super(declare("FEN-44").inputs(RequiredInputs.CIB.andCorosync()).goalImpact(GoalImpact.FENCING));
@@ -43,7 +46,7 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
         int sync = Numbers.integer(device.options().get("sync_timeout")).orElse(SYNC_TIMEOUT);
         long watchdog = facts.sbd().watchdogTimeout();
         if (watchdog > sync) {
-            return Optional.empty();
+            return facts.sbd().hasDisks() ? Optional.empty() : lateVote(facts, device, sync + watchdog);
         }
         Problem problem = Problem.of("The SBD watchdog timeout is %s; expected more than the %s sync_timeout of the quorum device."
                 .formatted(Durations.seconds(watchdog), Durations.seconds(sync)), device.id()).withCase("short-watchdog");
@@ -58,5 +61,26 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
                 ? "With sbd before 1.4.2, an isolated node can keep running after it is assumed fenced."
                 : "sbd 1.4.2 and later does not finish starting with this timeout, so Pacemaker does not start."))
                 .fix(Edit.of(label, SbdSetup::outlastingQuorumDevice)));
+    }
+
+    /// qnetd votes only after it has dropped a silent node, which takes 1.5 heartbeats. A heartbeat is 0.8 times the device's timeout.
+    ///
+    /// Source: corosync-qdevice qdevices/qdevice-net-instance.c, qnetd-client-dpd-timer.c
+    ///
+    /// @param untilReset the time from a new membership until a node without the vote is reset, in ms
+    private static Optional<Problem> lateVote(Facts facts, QuorumDevice device, long untilReset) {
+        long limit = facts.totem().detection() + untilReset;
+        return Numbers.integer(device.options().get(TIMEOUT)).map(timeout -> Math.min(timeout * 4L / 5, LONGEST_HEARTBEAT) * 3 / 2)
+                .filter(silence -> silence > limit)
+                .map(silence -> Problem.of("With the timeout of %s, qnetd notices a lost node after up to %s; expected at most %s."
+                        .formatted(device.name(), Durations.seconds(silence), Durations.seconds(limit)), device.id())
+                        .withCase("late-vote").at(TIMEOUT)
+                        .because("Nodes that need the vote of the quorum device lose quorum, and their watchdogs reset them.")
+                        .fix(withDefaultTimeout(device)));
+    }
+
+    private static Edit withDefaultTimeout(QuorumDevice device) {
+        return Edit.of("Use the default timeout for " + device.name(), design -> Changes.element(design, device.id(), QuorumDevice.class,
+                each -> each.withOptions(Changes.option(each.options(), TIMEOUT, Optional.empty()))));
     }
 }
