@@ -711,11 +711,6 @@ parameters.network_fencing:
   why: The VM is cut off from the network instead, and this service writes no data.
   source: fence_azure_arm(8)
 
-parameters.port_as_ip:
-  excuses: [set true false]
-  why: The agent receives no plug, so it uses ip.
-  source: fence-agents, lib/fencing.py.py
-
 parameters.privlvl:
   excuses: [set operator]
   why: An operator may control the power.
@@ -769,9 +764,9 @@ meta.maintenance:
 # ---- Remote nodes, guest nodes and services ----
 
 parameters.server:
-  excuses: [omit, swap in sbd-disk]
-  why: The address defaults to the name of the node. sbd watches the slot of the node that runs on its host.
-  source: docs/verdicts.md, What a missing key means; sbd(8)
+  excuses: [omit]
+  why: The address defaults to the name of the node.
+  source: docs/verdicts.md, What a missing key means
 
 parameters.config:
   excuses: [swap]
@@ -955,9 +950,8 @@ nodes.machine:
   source: docs/design-file.md
 
 machine:
-  excuses: [omit, other of fence_* nginx, swap in sbd-disk vcenter]
-  why: The default is the host or VM with the name of the node, and other resources ignore the key. A swap changes no setting, and the
-    addresses still decide which machine a node is.
+  excuses: [omit, other of fence_* nginx]
+  why: The default is the host or VM with the name of the node, and other resources ignore the key.
   source: docs/design-file.md
 
 hosts.controller:

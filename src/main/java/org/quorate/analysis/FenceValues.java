@@ -13,11 +13,12 @@ import org.quorate.model.Primitive;
 
 /// Values with which a fence agent never gets as far as its device.
 ///
-/// Source: fence-agents lib/fencing.py.py (`validate_input`, `run_delay`)
+/// Source: fence-agents lib/fencing.py.py (`process_input`, `validate_input`, `run_delay`)
 public final class FenceValues {
 
     private static final String HOST_ARGUMENT = "pcmk_host_argument";
     private static final String LIST_ACTION = "pcmk_list_action";
+    private static final String PORT_AS_IP = "port_as_ip";
     private static final List<String> NUMBERS =
             List.of("delay", "ipport", "login_timeout", "power_timeout", "power_wait", "retry_on", "shell_timeout");
     private static final List<Map.Entry<String, List<String>>> WORDS = List.of(Map.entry("method", List.of("onoff", "cycle")),
@@ -68,6 +69,9 @@ public final class FenceValues {
         if (primitive.parameter(HOST_ARGUMENT).filter("none"::equalsIgnoreCase).isPresent() && lacksPlug(device)) {
             found.add(unusable(device, HOST_ARGUMENT, "the agent must be told its target"));
         }
+        if (takesNodeForAddress(device)) {
+            found.add(unusable(device, PORT_AS_IP, "this parameter replaces the address of the device with the name of the target"));
+        }
         if (device.hostCheck().equals("dynamic-list") && primitive.parameter(LIST_ACTION).filter("monitor"::equals).isPresent()) {
             found.add(unusable(device, LIST_ACTION, "that action lists no targets"));
         }
@@ -77,6 +81,14 @@ public final class FenceValues {
     private static Refusal unusable(FenceDevice device, String parameter, String reason) {
         String value = device.primitive().parameter(parameter).orElseThrow();
         return new Refusal(Kind.UNUSABLE, parameter, "%s has %s=%s, but %s".formatted(device.name(), parameter, value, reason));
+    }
+
+    /// Pacemaker passes the target as the plug, and the agent tests only whether `port_as_ip` is present.
+    private static boolean takesNodeForAddress(FenceDevice device) {
+        boolean receivesPlug = device.primitive().parameter(HOST_ARGUMENT).map(name -> name.matches("port|plug")).orElse(true);
+        return read(device.primitive(), PORT_AS_IP).filter(value -> value.matches("(?i)1|yes|on|true|0|no|off|false")).isPresent()
+                && device.address().isPresent() && receivesPlug
+                && !device.targets().isEmpty() && device.targets().stream().allMatch(device::receivesNameOf);
     }
 
     private static boolean lacksPlug(FenceDevice device) {

@@ -327,6 +327,15 @@ class FenceEffectTest {
     }
 
     @Test
+    void sbdResetsTheStatedMachineOfARemoteNode() {
+        String sbd = "  sbd: {disks: [/dev/s1]}\n";
+        String pill = device("pill", "fence_sbd", "devices: /dev/s1, pcmk_host_list: 'n1,n2,n3,r1,r2'");
+        assertMisses(onRemotes("r", 22, 21, pill).replace(BY_BMC, sbd), "r1", "belongs to r2");
+        assertCured(onRemotes("r", 22, 21, pill).replace(BY_BMC, sbd), "r1");
+        assertSound(onRemotes("r", 21, 22, pill).replace(BY_BMC, sbd), "r1");
+    }
+
+    @Test
     void swappedAddressesMoveANodeToAnotherMachine() {
         assertMisses(onRemotes("r", 22, 21, ""), "r1", "belongs to r2");
         assertCured(onRemotes("r", 22, 21, ""), "r1");

@@ -107,14 +107,16 @@ public final class FenceEffects {
             return Optional.of(new Misses(Cause.OTHER_DISK, "%s writes only to disks that sbd does not read".formatted(device.name())));
         }
         FenceWiring wiring = facts.fencePaths().wiring();
-        Optional<Machine> stopped = wiring.stoppedMachine(device, node);
+        Optional<Machine> stated = facts.topology().find(node.machine(), Machine.class);
+        // sbd on a remote node reads the slot of its own machine, whichever connection leads there.
+        boolean readsOwnSlot = device.agent() == FenceAgent.SBD && node.kind() == Node.Kind.REMOTE && device.receivesNameOf(node.name());
+        Optional<Machine> stopped = readsOwnSlot ? stated : wiring.stoppedMachine(device, node);
         Optional<Machine> addressed = machines.otherThanStated(node);
         if (stopped.isPresent() && addressed.isPresent()) {
             return mayStop(stopped.get(), addressed.get()) ? Optional.empty()
                     : Optional.of(new Misses(Cause.OTHER_MACHINE, "%s powers off %s while the address of node %s belongs to %s"
                             .formatted(device.name(), stopped.get().name(), node.name(), addressed.get().name())));
         }
-        Optional<Machine> stated = facts.topology().find(node.machine(), Machine.class);
         Optional<String> other = stopped.filter(machine -> stated.filter(own -> !mayStop(machine, own)).isPresent())
                 .map(Machine::name).or(() -> wiring.otherNodeAsPlug(device, node).map(Node::name));
         Cause cause = device.agent() == FenceAgent.OUTLET ? Cause.WRONG_OUTLET : Cause.OTHER_MACHINE;
