@@ -32,7 +32,7 @@ steps:
       Only {answer}. A failed host cannot stop vm-shop, but no VM runs on a host that is powered off. So shop is fenced together with its
       host, and then starts on {runs vm-shop}.
   - read: >
-      A stop can fail too, for example if the VM hangs on a disk that does not answer. The option on-fail of an operation says what the
+      A stop can fail too, for example if the VM waits for a disk that does not answer. The option on-fail of an operation says what the
       cluster does if that operation fails. For a stop, the default is fence: the cluster fences the node on which the stop has failed.
       In this design, the stop of vm-shop has on-fail=block: the cluster leaves the resource as it is, and waits for an administrator.
   - ask: shop crashes, and the stop of vm-shop fails. Which nodes does a fence device power off?
