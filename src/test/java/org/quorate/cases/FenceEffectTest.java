@@ -387,6 +387,9 @@ class FenceEffectTest {
                 Arguments.of(fs.replace("}}", "}, %s}".formatted(quorum)) + web + "; {group: app, members: [fs, web]}", ON_N1, false),
                 Arguments.of("{primitive: pool, agent: 'ocf:heartbeat:ZFS', parameters: {pool: p}}; "
                         + "{clone: app, of: pool, meta: {clone-max: 1, requires: nothing}}", ON_N1, true),
+                Arguments.of("{template: base, agent: 'ocf:heartbeat:ZFS', %s, operations: [{name: monitor, interval: 10s}]}; ".formatted(
+                        quorum)
+                        + "{primitive: app, from: base, parameters: {pool: p}}", ON_N1, true),
                 Arguments.of(BUNDLE.replace("storage", quorum + ", storage"), ON_N1, true),
                 Arguments.of(BUNDLE.replace("storage", "of: fs, network: {options: {control-port: 3122}}, storage") + "; "
                         + fs.replace("}}", "}, %s}".formatted(quorum)), ON_N1, false),
@@ -413,14 +416,6 @@ class FenceEffectTest {
 
         assertThat(DesignCheck.of(new Checker(Rules.standard()), design).goals().required()).isNotEmpty()
                 .allSatisfy(cell -> assertThat(cell.finding().orElseThrow().label()).contains("OPS-14"));
-    }
-
-    @Test
-    void aTemplateCanWaiveFencing() {
-        String pool =
-                "{template: base, agent: 'ocf:heartbeat:ZFS', meta: {requires: quorum}}; "
-                        + "{primitive: app, from: base, parameters: {pool: p}}";
-        assertThat(twice(design(cluster(pool, BY_BMC + ON_N1)), "fail:n1")).containsExactly("app");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.quorate.cib.XmlElement;
 public final class StatusWriting {
 
     private static final String TRANSITION = "1:1:%d:00000000-0000-4000-8000-000000000000";
+    private static final List<String> AGENT = List.of("class", "provider", "type");
     /// older than any that a scheduler refuses
     private static final String FEATURE_SET = "3.15.0";
     private static final int NOT_RUNNING = 7;
@@ -53,9 +54,19 @@ public final class StatusWriting {
         attributes.put("have-quorum", state.hasQuorum() ? "1" : "0");
         attributes.put("no-quorum-panic", "1");
         List.of("admin_epoch", "epoch", "num_updates").forEach(name -> attributes.putIfAbsent(name, "0"));
-        List<XmlElement> children = new ArrayList<>(root.children().stream().filter(child -> child.name().equals("configuration")).toList());
+        List<XmlElement> children = new ArrayList<>(root.children().stream().filter(child -> child.name().equals("configuration"))
+                .map(StatusWriting::withoutInheritedAgents).toList());
         children.add(writing.status());
         return new XmlElement("cib", attributes, children);
+    }
+
+    /// The scheduler's primitives have the agents of their templates, which the schema forbids.
+    private static XmlElement withoutInheritedAgents(XmlElement element) {
+        Map<String, String> attributes = new LinkedHashMap<>(element.attributes());
+        if (element.name().equals("primitive") && attributes.containsKey("template")) {
+            attributes.keySet().removeAll(AGENT);
+        }
+        return new XmlElement(element.name(), attributes, element.children().stream().map(StatusWriting::withoutInheritedAgents).toList());
     }
 
     private XmlElement status() {
@@ -158,7 +169,7 @@ public final class StatusWriting {
     private static Map<String, String> agent(Item item) {
         Map<String, String> attributes = new LinkedHashMap<>();
         attributes.put("id", item.isInAnonymousClone() ? item.base : item.id);
-        List.of("class", "provider", "type").forEach(name -> item.xml.attribute(name).ifPresent(value -> attributes.put(name, value)));
+        AGENT.forEach(name -> item.xml.attribute(name).ifPresent(value -> attributes.put(name, value)));
         return attributes;
     }
 
