@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Finding;
@@ -24,6 +25,7 @@ import org.quorate.rules.Assessment;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
+import org.quorate.rules.RuleVerdict;
 import org.quorate.rules.Rules;
 import org.quorate.rules.slips.HarmlessSlips.Excuse;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -85,12 +87,23 @@ class SlipLawTest {
     @ParameterizedTest
     @CsvFileSource(resources = "/slips/reported.txt", delimiter = '|')
     void aFindingNamesTheSlip(String description, String rule, @Nullable String caseId) {
-        Slip slip = slips.all().stream().filter(each -> each.toString().equals(description)).findFirst().orElseThrow();
+        Slip slip = slip(description);
         List<Finding> findings = check(slip.text()).orElseThrow().assess(GoalScope.VERDICTS).result().findings();
 
         assertThat(findings)
                 .anyMatch(finding -> finding.rule().equals(rule) && (caseId == null || finding.id().caseId().equals(Optional.of(caseId))));
         assertThat(passes(slip.text())).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lms qdevice quorumDevices.options.timeout set 900000, FEN-44",
+            "bundle cluster operationDefaults.timeout set 1, RES-71"})
+    void theFixRemovesTheFinding(String description, String rule) throws UnusableFileException {
+        RuleVerdict.of(rule, DesignText.parse("slip.yaml", slip(description).text()).design()).everyFixRemoves();
+    }
+
+    private Slip slip(String description) {
+        return slips.all().stream().filter(each -> each.toString().equals(description)).findFirst().orElseThrow();
     }
 
     /// @return the excuses of the slips that pass

@@ -4,6 +4,8 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Network;
 import org.quorate.rules.RuleVerdict;
 
@@ -30,6 +32,18 @@ class Fen10OneControllerOneNodeTest {
     void anotherPortIsAnotherController() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().param("fence-node2", "ip", "10.8.0.1")
                 .param("fence-node2", "ipport", "6231")).findsNothing();
+    }
+
+    @Test
+    void twoNodesResetEachOtherWithOneDevice() throws UnusableFileException {
+        String text = """
+                quorate: 7
+                cluster:
+                  name: pair
+                  nodes: [{node: n1..n2}]
+                  resources: [{primitive: cable, agent: "stonith:fence_rcd_serial", parameters: {pcmk_host_list: "n1,n2"}}]
+                """;
+        RuleVerdict.of(rule, DesignText.parse("pair.yaml", text).design()).findsNothing();
     }
 
     @Test
