@@ -55,11 +55,11 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     }
 
     private void impact(List<Line> lines, Impact impact, Reasons reasons) {
-        impact.incompleteness()
-                .ifPresent(text -> group(lines, "incomplete", text, "mdi2h-help-circle-outline", "unknown-icon", false, List.of()));
         impact.hazards().forEach(hazard -> group(lines, "unsafe " + hazard.what(), "Risk during the change: " + hazard.what(),
                 Severities.code(Severity.ERROR), "error-icon", false, said(hazard)));
         consequences(lines, impact, reasons, severity -> severity.filter(known -> known != Severity.INFO).isPresent());
+        impact.incompleteness()
+                .ifPresent(text -> group(lines, "incomplete", text, "mdi2h-help-circle-outline", "unknown-icon", false, List.of()));
         kept(lines, reasons);
         consequences(lines, impact, reasons, severity -> severity.filter(known -> known == Severity.INFO).isPresent());
         consequences(lines, impact, reasons, Optional::isEmpty);
