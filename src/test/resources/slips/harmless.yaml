@@ -937,16 +937,9 @@ operationDefaults.timeout:
 
 # ---- Hardware ----
 
-nodes.addresses:
-  excuses: [swap in chassis lms mpath sbd-disk scsi sites watchdog]
-  why: Two nodes exchange their hosts. SBD and reservations act on the host that runs the node, and the design does not state the slots of
-    blades.
-  source: corosync.conf(5); docs/verdicts.md, What a missing key means
-
 nodes.machine:
-  excuses: [omit, other n1 in cloud libvirt vcenter, swap in chassis lms mpath sbd-disk scsi sites watchdog]
-  why: The default is the host or VM with the name of the node. SBD and reservations act on the host that runs the node, and the design
-    does not state the slots of blades.
+  excuses: [omit, other n1 in cloud libvirt vcenter]
+  why: The default is the host or VM with the name of the node.
   source: docs/design-file.md
 
 machine:
@@ -1025,9 +1018,8 @@ hosts.controller.sharedPort:
   source: docs/design-file.md
 
 hosts.ports.address:
-  excuses: [omit, swap in chassis lms mpath sbd-disk scsi sites watchdog, swap for h1, other 10.1.9.1 10.1.9.31 was 10.1.9.11]
-  why: SBD and reservations act on the host that runs the node, and the design does not state the slots of blades. Swapped hypervisors
-    leave the SBD disk. A BMC can share the address of its host, and the PDUs are only the second level.
+  excuses: [omit, swap for h1, other 10.1.9.1 10.1.9.31 was 10.1.9.11]
+  why: Swapped hypervisors leave the SBD disk. A BMC can share the address of its host, and the PDUs are only the second level.
   source: docs/verdicts.md, What a missing key means
 
 hosts.ports.through:

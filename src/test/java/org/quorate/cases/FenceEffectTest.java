@@ -342,6 +342,8 @@ class FenceEffectTest {
         assertSound(onRemotes("r", 21, 22, ""), "r1");
         String swapped = "[{node: n1, addresses: [10.1.0.2]}, {node: n2, addresses: [10.1.0.1]}, {node: n3, addresses: [10.1.0.3]}]";
         assertMisses(cluster(FS, BY_BMC + ON_N1).replace("[{node: n1..n3}]", swapped), "n1", "belongs to n2");
+        Design reserved = design(cluster(FS + reserving("/dev/mapper/data"), "").replace("[{node: n1..n3}]", swapped));
+        assertThat(RuleVerdict.of("NET-21", reserved).first().caseId()).as("Corosync cannot use them").contains("foreign");
     }
 
     @Test

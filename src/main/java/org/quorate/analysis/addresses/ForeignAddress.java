@@ -14,7 +14,7 @@ public final class ForeignAddress {
     }
 
     /// Returns the name of the hardware that has the configured address of a node, if the node's own machine cannot have it.
-    /// The machine of another node is left out: two nodes with swapped addresses still work, as far as their fencing does.
+    /// The machine of another node is left out: two remote nodes with swapped addresses still work, as far as their fencing does.
     public static Optional<String> owner(Facts facts, Node node, String address) {
         Optional<Machine> own = facts.topology().find(node.machine(), Machine.class);
         if (own.isEmpty() || PortAddresses.canHave(facts.topology(), own.get().ports(), address)) {

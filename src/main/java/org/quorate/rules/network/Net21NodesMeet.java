@@ -6,12 +6,15 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Votes;
 import org.quorate.analysis.addresses.ForeignAddress;
 import org.quorate.analysis.addresses.ResolvedName;
+import org.quorate.analysis.effect.NodeMachines;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Machine;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
@@ -43,12 +46,19 @@ final class Net21NodesMeet extends BuiltInRule {
                 nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream())).flatMap(each -> each);
     }
 
+    /// Corosync finds its node by the host name, so two nodes with swapped addresses do not exchange their hosts.
+    ///
+    /// Source: observed with Corosync 3.1
+    private static Optional<String> owner(Facts facts, Node node, String address) {
+        return ForeignAddress.owner(facts, node, address).or(() -> NodeMachines.of(facts).otherThanStated(node).map(Machine::name));
+    }
+
     private static Stream<Problem> foreign(Facts facts, ClusterNode node) {
         return node.addresses().stream().flatMap(address -> facts.nodes().find(node.name())
-                .flatMap(each -> ForeignAddress.owner(facts, each, address))
+                .flatMap(each -> owner(facts, each, address))
                 .map(owner -> Problem.of("The corosync address %s of %s belongs to %s.".formatted(address, node.name(), owner), node.id())
                         .withCase("foreign").atValue(address).because(
-                                "Corosync finds no local address, so the node never joins the cluster."))
+                                "Corosync receives nothing at that address, so the node never joins the cluster."))
                 .stream());
     }
 

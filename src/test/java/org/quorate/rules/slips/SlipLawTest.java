@@ -25,6 +25,7 @@ import org.quorate.rules.Assessment;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
+import org.quorate.rules.RulePage;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.rules.Rules;
 import org.quorate.rules.slips.HarmlessSlips.Excuse;
@@ -93,6 +94,10 @@ class SlipLawTest {
         assertThat(findings)
                 .anyMatch(finding -> finding.rule().equals(rule) && (caseId == null || finding.id().caseId().equals(Optional.of(caseId))));
         assertThat(passes(slip.text())).isFalse();
+        RulePage page = Rules.standard().page(rule).orElseThrow();
+        for (Finding finding : findings.stream().filter(each -> each.rule().equals(rule)).toList()) {
+            assertThat(List.of(page.why(finding), page.fix(finding))).as("the page has the case").noneMatch(text -> text.startsWith("- "));
+        }
     }
 
     @ParameterizedTest
