@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +29,19 @@ public final class StatusWriting {
     private final ClusterState state;
     private final SchedulingProblem problem;
     private final List<Item> probed;
+    /// The resources inside bundles that can run nowhere, by the nodes of their replicas.
+    private final Map<Integer, Item> failedInBundles = new HashMap<>();
 
     private StatusWriting(ClusterState state, List<Item> probed) {
         this.state = state;
         this.probed = probed;
         problem = state.problem();
+        for (Item.Replica replica : problem.items.stream().flatMap(item -> item.replicas.stream()).toList()) {
+            Item child = replica.child();
+            if (child != null && state.activity(child).marks().contains(Activity.Mark.NOWHERE)) {
+                failedInBundles.put(replica.node(), child);
+            }
+        }
     }
 
     /// The CIB of the state's problem, with its status.
@@ -119,6 +128,11 @@ public final class StatusWriting {
         }
         if (problem.options.unfencing() && problem.items.stream().anyMatch(item -> state.activity(item).nodes().contains(node.index()))) {
             values.putIfAbsent("#node-unfenced", "1");
+        }
+        // Pacemaker ignores a ban on the resource inside a bundle, but not its fail count.
+        Item failed = failedInBundles.get(node.index());
+        if (failed != null) {
+            values.put("fail-count-%s#start_0".formatted(failed.base), "INFINITY");
         }
         if (!values.isEmpty()) {
             children.add(transientOnes(node, values));
