@@ -31,6 +31,11 @@ class RandomFaultLawTest {
     }
 
     @Example
+    void withTheAddressOfAnotherPdu() {
+        onADesignWithAFault(-33058);
+    }
+
+    @Example
     void inAnOptInClusterWithAWatchdogAndARemoteNode() {
         onADesignWithAFault(-4);
     }

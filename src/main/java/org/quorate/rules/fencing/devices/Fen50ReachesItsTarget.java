@@ -17,6 +17,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
+import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
@@ -101,6 +102,11 @@ final class Fen50ReachesItsTarget extends BuiltInRule {
     private static Problem ofOutlets(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
             List<FenceDevice> alike) {
         FenceWiring wiring = facts.fencePaths().wiring();
+        Optional<Pdu> wired = facts.topology().find(wiring.of(device).flatMap(Primitive.Wiring::unit), Pdu.class);
+        Optional<String> wiredAddress = wired.filter(_ -> !wired.equals(wiring.pdu(device))).flatMap(Pdu::address);
+        if (wiredAddress.isPresent()) {
+            return problem.choice(ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), wiredAddress.get()));
+        }
         if (host.supplies().stream().allMatch(supply -> alike.stream().anyMatch(each -> wiring.cut(each, node, host).contains(supply)))) {
             return FenceRemedy.offerRemoval(problem, facts, device, node.name());
         }
