@@ -161,7 +161,7 @@ public final class Checker {
 
     /// Returns the findings that can change a verdict.
     GoalDoubts doubts(Design design, Facts facts) {
-        CheckResult checked = check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
+        CheckResult checked = check(design, facts, id -> GoalDoubts.mayCount(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
         List<GoalDoubts.Known> doubts = withUsualSeverities(checked, design, facts).stream()
                 .filter(each -> rules.check(each.finding().rule())
                         .filter(rule -> GoalDoubts.counts(rule, each.finding().severity(), rules, facts)).isPresent())

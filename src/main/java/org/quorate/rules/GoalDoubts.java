@@ -83,9 +83,14 @@ final class GoalDoubts {
     }
 
     static boolean counts(Rule rule, Severity severity, Rules known, Facts facts) {
-        return !known.isCustom(rule) && !(rule instanceof GoalRule) && rule.coverage(facts).isDoubt(severity)
-                && (severity == Severity.ERROR || rule.warnsOfFailedRecovery())
+        return mayCount(rule, severity, known, facts)
                 && known.page(rule.id()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent();
+    }
+
+    /// The same without the rule's page, because reading the pages of all rules would slow every check down.
+    static boolean mayCount(Rule rule, Severity severity, Rules known, Facts facts) {
+        return !known.isCustom(rule) && !(rule instanceof GoalRule) && rule.coverage(facts).isDoubt(severity)
+                && (severity == Severity.ERROR || rule.warnsOfFailedRecovery());
     }
 
     /// Whether a service must survive, and has no open counterexample that is independent of all findings.
