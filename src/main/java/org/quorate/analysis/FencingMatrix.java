@@ -181,13 +181,7 @@ public record FencingMatrix(List<Row> rows) {
     ///
     /// @param vm    the name of the VM's resource
     /// @param hosts the cluster nodes on which the VM may start
-    /// @param own   whether stopping the VM stops the node
-    public record WithHost(Node node, String vm, List<Row> hosts, Verdict own) implements Row {
-
-        /// A guest node that stops with its VM. This constructor is part of the released rule API.
-        public WithHost(Node node, String vm, List<Row> hosts) {
-            this(node, vm, hosts, Verdict.WORKS);
-        }
+    public record WithHost(Node node, String vm, List<Row> hosts) implements Row {
 
         public WithHost {
             hosts = List.copyOf(hosts);
@@ -196,9 +190,6 @@ public record FencingMatrix(List<Row> rows) {
         /// The worst of its hosts' verdicts.
         @Override
         public Verdict verdict() {
-            if (!own.isPossible()) {
-                return own;
-            }
             if (hosts.isEmpty()) {
                 return Verdict.of(Verdict.Cause.NO_HOST, vm + " has no eligible node");
             }

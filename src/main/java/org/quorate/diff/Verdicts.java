@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.finding.Finding;
@@ -56,7 +55,7 @@ final class Verdicts {
         this.facts = facts;
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
-        NodeFenceability.ofAll(facts).stream().filter(NodeFenceability::isImpossible).forEach(each -> unfenced(each.row()));
+        NodeFenceability.ofAll(facts).stream().filter(NodeFenceability::isImpossible).forEach(this::unfenced);
         VoteRules.of(facts).refusal()
                 .ifPresent(reason -> all.put(START,
                         new Verdict("Cluster start", Severity.ERROR, "No node comes online. " + reason + ".", 1, List.of())));
@@ -103,11 +102,11 @@ final class Verdicts {
         return check;
     }
 
-    private void unfenced(FencingMatrix.Row row) {
-        String key = "fencing " + row.node().name();
-        unfenceable.put(key, row.node().name());
-        all.put(key,
-                new Verdict("Fencing of " + row.node().name(), Severity.ERROR, row.verdict().text(), 1, List.of(row.node().element())));
+    private void unfenced(NodeFenceability answer) {
+        Node node = answer.node();
+        String key = "fencing " + node.name();
+        unfenceable.put(key, node.name());
+        all.put(key, new Verdict("Fencing of " + node.name(), Severity.ERROR, answer.verdict().text(), 1, List.of(node.element())));
     }
 
     /// What only one of the two has, the worst first.

@@ -142,11 +142,11 @@ final class EvidenceSections {
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = all.matrix().withHost()
-                .collect(Collectors.groupingBy(EvidenceSections::ofGuest, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(row -> ofGuest(verdictOf(row)), LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
-                Html.of("td", Sign.of(Assurance.of(alike.getFirst().verdict())).html(), text)
+                Html.of("td", Sign.of(Assurance.of(verdictOf(alike.getFirst()))).html(), text)
                         .with("colspan", Integer.toString(ways))));
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Fencing"),
@@ -172,12 +172,16 @@ final class EvidenceSections {
         return row.ways().stream().filter(way -> way.level().isEmpty() && !way.uses(Fencing.WATCHDOG)).count() > 1;
     }
 
-    private static String ofGuest(FencingMatrix.WithHost row) {
-        return switch (Assurance.of(row.verdict())) {
+    private Verdict verdictOf(FencingMatrix.WithHost guest) {
+        return NodeFenceability.of(review.facts(), guest.node()).verdict();
+    }
+
+    private static String ofGuest(Verdict verdict) {
+        return switch (Assurance.of(verdict)) {
             case WORKS, HAS_DEVICE -> "fenced by VM recovery";
             case UNKNOWN -> "fenced by VM recovery: depends on the fencing of its hosts";
-            case CONDITIONAL -> "fenced by VM recovery: " + limits(row.verdict());
-            case IMPOSSIBLE -> row.verdict().text();
+            case CONDITIONAL -> "fenced by VM recovery: " + limits(verdict);
+            case IMPOSSIBLE -> verdict.text();
         };
     }
 

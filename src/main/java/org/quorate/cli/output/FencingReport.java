@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
 import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
@@ -25,11 +27,13 @@ final class FencingReport {
     private static final int NAMED = 6;
     private static final int MOST_LIMITS = 4;
 
+    private final Facts facts;
     private final Fenceability fencing;
     private final FencingMatrix matrix;
 
-    FencingReport(Fenceability fencing) {
-        this.fencing = fencing;
+    FencingReport(Facts facts) {
+        this.facts = facts;
+        fencing = Fenceability.of(facts);
         matrix = fencing.matrix();
     }
 
@@ -93,12 +97,16 @@ final class FencingReport {
     void printTable(TextOutput out) {
         TextTable table = new TextTable("NODE", "LEVEL", "FENCE DEVICES", "RESULT");
         matrix.byDevice().forEach(row -> rows(row, table));
-        matrix.withHost().collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new,
+        matrix.withHost().collect(Collectors.groupingBy(row -> verdictOf(row).text(), LinkedHashMap::new,
                 Collectors.mapping(row -> row.node().name(), Collectors.toList())))
                 .forEach((verdict, names) -> table.row(Ranges.of(names), "-", "recovery of the VM", verdict));
         out.paragraph();
         table.print(out);
         matrix.openOrder().ifPresent(out::line);
+    }
+
+    private Verdict verdictOf(FencingMatrix.Row row) {
+        return NodeFenceability.of(facts, row.node()).verdict();
     }
 
     private static void rows(FencingMatrix.ByDevice row, TextTable table) {
@@ -120,7 +128,7 @@ final class FencingReport {
             json.writeStartObject();
             json.writeStringField("node", row.node().name());
             json.writeStringField("kind", row.node().kind().term());
-            verdict(json, row.verdict());
+            verdict(json, verdictOf(row));
             switch (row) {
                 case FencingMatrix.ByDevice byDevice -> ways(json, byDevice.ways());
                 case FencingMatrix.WithHost withHost -> {

@@ -12,7 +12,6 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.lasting.LastingFaults;
-import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -51,7 +50,7 @@ public final class SweepReport {
         words = whatIf.words();
         sizing = SizingReport.of(facts, whatIf);
         quorum = new QuorumReport(facts);
-        fencing = new FencingReport(Fenceability.of(facts));
+        fencing = new FencingReport(facts);
     }
 
     /// @param goals the matrix, which always begins with a fresh start

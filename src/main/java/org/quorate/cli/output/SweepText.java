@@ -14,7 +14,6 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -63,7 +62,7 @@ final class SweepText {
             return;
         }
         CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);
-        FencingReport fencing = new FencingReport(Fenceability.of(facts));
+        FencingReport fencing = new FencingReport(facts);
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
         List<Failure> failovers = singles.stream().filter(each -> each.times().flatMap(RecoveryTimes::downtime).isPresent()).toList();

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
@@ -42,6 +43,14 @@ class FenceabilityTest {
         assertThat(answer.missingFact().orElseThrow()).contains("power source", "Fencing works only if");
         assertThat(of(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp")).nodes()).extracting(NodeFenceability::assurance)
                 .containsOnly(Assurance.UNKNOWN);
+    }
+
+    /// Custom rules can use this record pattern, so the record can gain no component.
+    @Test
+    void theRowOfAGuestNodeHasItsReleasedComponents() {
+        FencingMatrix.Row row = of(Designs.cluster().nodes(2).fenceEach().guest("vm", "guest")).guestNodes().getFirst().row();
+
+        assertThat(row instanceof FencingMatrix.WithHost(_, String vm, _) ? vm : "").isEqualTo("vm");
     }
 
     @Test

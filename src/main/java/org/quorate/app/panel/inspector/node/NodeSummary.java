@@ -73,7 +73,8 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         if (!answer.isNeeded()) {
             return name + " needs no fencing, because the cluster has only one cluster node.";
         }
-        if (!(answer.row() instanceof FencingMatrix.WithHost guest) || guest.hosts().isEmpty()) {
+        if (!(answer.row() instanceof FencingMatrix.WithHost guest)
+                || (answer.isImpossible() && !answer.verdict().has(Verdict.Cause.HOST_NOT_FENCEABLE))) {
             return (answer.assurance() == Assurance.UNKNOWN ? "%s has unconfirmed fencing (%s)." : "%s %s.").formatted(name, answer
                     .brief());
         }
