@@ -23,6 +23,7 @@
 #   FUNCTIONS          the functions that can be called, in order; the runner provides build, push, verify and back
 #   HIDDEN             the names of the parameters that hold a secret in the old or the new design
 #   RENAMED            the kind, the old name and the new name of each renamed remote node, guest node and resource
+#   REMOVED_NODES      the nodes of every kind that the old version has and the new one lacks
 #   ENDED              the settings of operators that the runner does not keep, such as "node birch standby"
 #   for_joining        if cluster nodes join: the commands that must be applied first
 # If the user's profile describes agents that write node attributes, it also defines:

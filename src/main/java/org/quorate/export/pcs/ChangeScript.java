@@ -63,6 +63,7 @@ public final class ChangeScript {
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final Renames renames;
+    private final RemovedNodes removedNodes;
     /// the keys of the settings that the runner does not write back
     private final List<String> withheld;
     private final ExportOptions options;
@@ -90,6 +91,7 @@ public final class ChangeScript {
         Design deployed = OperatorSettings.keep(kept, after);
         ended = OperatorSettings.missingIn(deployed, before).stream().filter(each -> !isAmong(kept, each)).toList();
         renames = Renames.between(Facts.of(before.topology()), Facts.of(after.topology()));
+        removedNodes = RemovedNodes.between(before.topology(), after.topology());
         this.options = options;
         runner = new RunnerCall(text, options.runner());
         tasks = TaskNotice.added(before.info(), after.info());
@@ -307,6 +309,7 @@ public final class ChangeScript {
         runner.array("SECRETS", secrets.names().stream());
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());
+        runner.array("REMOVED_NODES", removedNodes.names().stream());
         runner.array("ENDED", withheld.stream());
         runner.ownWriters(ownWriters);
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
