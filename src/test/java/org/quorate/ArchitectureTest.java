@@ -96,7 +96,8 @@ class ArchitectureTest {
             .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing",
                     "spreadsheet")
             .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
-            .whereLayer("advice").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose", "rules", "diff")
+            .whereLayer("advice").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose", "rules",
+                    "export", "diff")
             .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff",
                     "advice")
             .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis",

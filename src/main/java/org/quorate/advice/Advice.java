@@ -26,7 +26,7 @@ public record Advice(Weakness weakness, List<String> changes, Edit cure, Optiona
 
     /// Words the difference between its two designs.
     public Instructions instructions() {
-        return FinalEdit.instructions(before, after);
+        return Instructions.brief(before, after);
     }
 
     /// Returns an edit that also saves the purchases, the manual work and any risk as tasks.

@@ -8,8 +8,8 @@ import org.quorate.simulate.safety.Price;
 ///
 /// @param purchases     phrases such as `1 switch`
 /// @param interruptions sentences on what the change does to a running cluster
-/// @param manualWork    sentences on what its cures need outside the design. The instructions add the work that follows from the changes
+/// @param notes         sentences on what its cures need, and no comparison of designs can tell
 /// @param drawbacks     the reasons why it is unsafe, and what it means for other goals and scenarios
 /// @param remainingHarm what the same failure still does
-public record AdvicePrice(List<String> purchases, List<String> interruptions, List<String> manualWork, List<Price> drawbacks,
+public record AdvicePrice(List<String> purchases, List<String> interruptions, List<String> notes, List<Price> drawbacks,
         Optional<String> remainingHarm) {}

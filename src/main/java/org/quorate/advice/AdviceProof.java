@@ -61,9 +61,9 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
-        List<String> manualWork = changed.candidates().flatMap(each -> each.manualWork().stream()).distinct().toList();
-        AdvicePrice price = new AdvicePrice(NeededHardware.between(before.topology(), changed.design().topology()),
-                Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), manualWork, guard.prices(),
+        List<String> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
+        AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts(), changed.facts()).phrases(),
+                Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), notes, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();
         return new Proved(new Advice(weakness, changed.edits().stream().map(Edit::label).toList(), edit,

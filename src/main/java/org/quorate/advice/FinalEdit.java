@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Lazy;
 import org.quorate.diff.instructions.Instructions;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -23,8 +24,8 @@ final class FinalEdit {
 
     /// The share of one piece of advice, or of several if some have no instruction of their own left.
     ///
-    /// @param manualWork one sentence for each thing to do
-    record Part(List<Advice> advice, Instructions instructions, List<String> manualWork, List<Assumed> assumed, List<Price> drawbacks) {
+    /// @param notes what its cures need, and no comparison of designs can tell
+    record Part(List<Advice> advice, Instructions instructions, List<String> notes, List<Assumed> assumed, List<Price> drawbacks) {
 
         List<Price> dangers() {
             return drawbacks.stream().filter(Price::isUnsafe).toList();
@@ -33,16 +34,17 @@ final class FinalEdit {
         /// Installing hardware is unsafe only if the part does nothing else.
         List<String> unsafeInstructions() {
             List<String> configuration = instructions.configuration();
-            return dangers().isEmpty() ? List.of() : configuration.isEmpty() ? instructions.hardware() : configuration;
+            return dangers().isEmpty() ? List.of() : configuration.isEmpty() ? instructions.changes() : configuration;
         }
 
         String label() {
-            return FinalEdit.label(instructions.all(), !dangers().isEmpty());
+            return FinalEdit.label(instructions.headlines(), !dangers().isEmpty());
         }
     }
 
     private final List<Advice> advice;
     private final Instructions whole;
+    private final Purchases purchases;
     /// The difference that each piece of advice makes by itself.
     private final List<Instructions> own;
     private final Lazy<List<Price>> wholePrices = new Lazy<>(() -> pricesUpTo(finished()));
@@ -51,13 +53,15 @@ final class FinalEdit {
     /// @param advice at least one piece, each for the result of the one before
     FinalEdit(List<Advice> advice) {
         this.advice = advice;
-        whole = instructions(start(), finished());
+        whole = Instructions.complete(start(), finished());
         own = advice.size() == 1 ? List.of(whole) : advice.stream().map(Advice::instructions).toList();
+        purchases = new Purchases(start().facts(), finished().facts());
         parts = divide();
     }
 
-    static Instructions instructions(CheckedDesign before, CheckedDesign after) {
-        return Instructions.between(before.design(), before.facts(), after.design(), after.facts());
+    /// Returns the steps that `diff` prints for the finished design.
+    List<ManualStep> manualSteps() {
+        return whole.manualSteps();
     }
 
     CheckedDesign start() {
@@ -73,17 +77,16 @@ final class FinalEdit {
     }
 
     List<String> purchases() {
-        return NeededHardware.between(start().design().topology(), finished().design().topology());
+        return purchases.phrases();
     }
 
     /// Returns what to buy, and the watchdogs, which a supplier rarely has to deliver.
     List<Proposal.Line> shoppingList() {
         List<Proposal.Line> lines = new ArrayList<>();
-        List<String> purchases = purchases();
-        if (!purchases.isEmpty()) {
-            lines.add(Proposal.Line.buying(purchases));
+        if (!purchases().isEmpty()) {
+            lines.add(Proposal.Line.buying(purchases()));
         }
-        long watchdogs = NeededHardware.watchdogs(start().design().topology(), finished().design().topology());
+        long watchdogs = purchases.watchdogs();
         if (watchdogs > 0) {
             lines.add(new Proposal.Line(Proposal.Role.PURCHASE,
                     "Required, but built into most servers: %s.".formatted(Count.of(watchdogs, "watchdog"))));
@@ -96,7 +99,7 @@ final class FinalEdit {
     }
 
     String label() {
-        return label(parts.stream().flatMap(part -> part.instructions().all().stream()).toList(), isUnsafe());
+        return label(parts.stream().flatMap(part -> part.instructions().headlines().stream()).toList(), isUnsafe());
     }
 
     boolean isUnsafe() {
@@ -118,20 +121,18 @@ final class FinalEdit {
     private List<Part> divide() {
         List<Instructions> shares = whole.dividedAmong(own);
         List<Integer> ends = new ArrayList<>(
-                IntStream.range(0, shares.size()).filter(i -> !shares.get(i).all().isEmpty()).mapToObj(i -> i + 1).toList());
+                IntStream.range(0, shares.size()).filter(i -> !shares.get(i).headlines().isEmpty()).mapToObj(i -> i + 1).toList());
         ends.set(ends.size() - 1, advice.size());
         AssumedValues values = new AssumedValues(advice);
-        Set<String> knownWork = new HashSet<>();
+        Set<String> knownNotes = new HashSet<>();
         List<Part> result = new ArrayList<>();
         int from = 0;
         for (int to : ends) {
             List<Advice> members = advice.subList(from, to);
-            Instructions instructions = Instructions.joined(shares.subList(from, to));
-            Stream<String> ofCures = IntStream.range(from, to).filter(i -> own.get(i).hasEffectOn(whole))
-                    .mapToObj(i -> advice.get(i).price().manualWork()).flatMap(List::stream);
-            List<String> work = Stream.concat(ofCures, instructions.manualWork().stream().map(text -> text + ".")).filter(knownWork::add)
-                    .toList();
-            result.add(new Part(members, instructions, work, values.of(members), drawbacks(members, to == advice.size())));
+            Instructions instructions = whole.joined(shares.subList(from, to));
+            List<String> notes = IntStream.range(from, to).filter(i -> own.get(i).hasEffectOn(whole))
+                    .mapToObj(i -> advice.get(i).price().notes()).flatMap(List::stream).filter(knownNotes::add).toList();
+            result.add(new Part(members, instructions, notes, values.of(members), drawbacks(members, to == advice.size())));
             from = to;
         }
         return List.copyOf(result);
@@ -141,7 +142,7 @@ final class FinalEdit {
     private List<Price> drawbacks(List<Advice> members, boolean isLast) {
         Stream<Price> ofSteps = prices(members).filter(price -> !isPassing(price));
         boolean hasEarlierDrawbacks = advice.subList(0, advice.size() - 1).stream().anyMatch(each -> !each.price().drawbacks().isEmpty());
-        if (!hasEarlierDrawbacks || own.stream().allMatch(step -> whole.all().containsAll(step.all()))) {
+        if (!hasEarlierDrawbacks || own.stream().allMatch(step -> whole.headlines().containsAll(step.headlines()))) {
             return ofSteps.toList();
         }
         List<Price> ofPlan = isLast ? wholePrices.get() : List.of();

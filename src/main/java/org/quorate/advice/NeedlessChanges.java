@@ -38,7 +38,7 @@ record NeedlessChanges(AdviceProof proof, List<Symptom> symptoms) {
     }
 
     private static boolean isReversible(Change change) {
-        return !change.cure().enablesOthers() && change.candidates().stream().allMatch(each -> each.manualWork().isEmpty());
+        return !change.cure().enablesOthers() && change.candidates().stream().allMatch(each -> each.notes().isEmpty());
     }
 
     /// Returns empty if the change does more than alter objects and make [#freeAdditions], or if a later change alters them again.

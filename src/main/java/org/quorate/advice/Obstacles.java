@@ -67,8 +67,8 @@ final class Obstacles {
 
     private String describe(Rejection rejection) {
         ChangedDesign changed = rejection.design();
-        Instructions change = Instructions.between(unchanged.design(), unchanged.facts(), changed.design(), changed.facts());
-        return "Rejected change: %s. Reason: %s".formatted(String.join(". ", change.all()), rejection.objection().text());
+        Instructions change = Instructions.brief(unchanged, unchanged.after(changed.design(), changed.facts()));
+        return "Rejected change: %s. Reason: %s".formatted(String.join(". ", change.headlines()), rejection.objection().text());
     }
 
     /// A weakness without a missed goal has the kind of the equipment that fails.

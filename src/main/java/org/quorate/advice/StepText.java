@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.quorate.advice.FinalEdit.Part;
 import org.quorate.advice.Proposal.Line;
 import org.quorate.advice.Proposal.Role;
+import org.quorate.export.pcs.ManualStep;
+import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
@@ -27,8 +29,8 @@ record StepText(FinalEdit edit, Part part) {
             lines.addAll(edit.shoppingList());
         }
         List<String> unsafe = part.unsafeInstructions();
-        for (String instruction : part.instructions().all()) {
-            lines.add(new Line(Role.CHANGE, instruction + (unsafe.contains(instruction) ? FinalEdit.UNSAFE_MARK : "") + "."));
+        for (String instruction : part.instructions().changes()) {
+            lines.add(new Line(Role.CHANGE, unsafe.contains(instruction) ? markedUnsafe(instruction) : instruction));
         }
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         detail("Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
@@ -37,11 +39,18 @@ record StepText(FinalEdit edit, Part part) {
         detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
                 lines);
         detail("Interruption", interruptions(), lines);
-        part.manualWork().forEach(work -> detail("Manual work", Stream.of(work), lines));
+        for (ManualStep step : part.instructions().furtherSteps()) {
+            detail(step.moment() == Moment.BEFORE ? "Manual work" : "Manual work afterwards", Stream.of(step.text()), lines);
+        }
+        detail("Note", part.notes().stream(), lines);
         Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));
         part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         return lines;
+    }
+
+    private static String markedUnsafe(String sentences) {
+        return sentences.substring(0, sentences.length() - 1) + FinalEdit.UNSAFE_MARK + ".";
     }
 
     private String result() {

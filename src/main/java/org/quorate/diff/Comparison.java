@@ -18,15 +18,10 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
-import org.quorate.export.InitialDefaults;
-import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.ObjectKey;
-import org.quorate.export.change.SbdValues;
-import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
-import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
@@ -57,10 +52,7 @@ public final class Comparison {
 
     private final Design before;
     private final Design after;
-    private final List<OperatorSetting> kept;
-    private final boolean isOfCluster;
-    /// the later design with what scripts keep of the earlier one: these settings, and the state that agents have written
-    private final Design deployed;
+    private final ScriptedChange scripted;
     private final Optional<Observed> status;
     private final Checker checker;
     private final List<ObjectChange> changes;
@@ -73,7 +65,6 @@ public final class Comparison {
     private final Lazy<Impact> impact = new Lazy<>(this::simulate);
     /// The later design with the facts that only the earlier one states.
     private final Lazy<Restored> restored = new Lazy<>(() -> restored(Alignment::before, Alignment::after));
-    private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
 
     private record Sides(Alignment aligned, Facts earlier, Facts later) {
     }
@@ -94,19 +85,15 @@ public final class Comparison {
     private record Restored(Design design, Facts facts, boolean omits) {
     }
 
-    private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
-            boolean isOfCluster, KnownFacts known) {
-        this.before = before;
-        this.after = after;
-        this.kept = kept;
-        this.isOfCluster = isOfCluster;
+    private Comparison(Design earlier, Design later, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
+            KnownFacts known) {
+        scripted = new ScriptedChange(earlier, later, kept, checker::described);
+        before = scripted.before();
+        after = scripted.after();
         this.checker = checker.forCluster();
         // the earlier design decides, so that both sides begin in the same state
         this.status = startingStatus(checker.described(before), status);
-        Design withState = after.withTopology(
-                RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
-        deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept, withState));
-        changes = Differences.between(before, withState);
+        changes = scripted.changes();
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         // Goals, typical times and accepted risks can change a result although the cluster is the same.
@@ -114,7 +101,7 @@ public final class Comparison {
     }
 
     private Sides align(KnownFacts known) {
-        Alignment aligned = Alignment.of(before, deployed, all());
+        Alignment aligned = Alignment.of(before, scripted.deployed(), all());
         Facts earlier = facts(aligned.before(), known);
         return new Sides(aligned, earlier, facts(aligned.after(), new KnownFacts(List.of(earlier)).and(known)));
     }
@@ -133,7 +120,7 @@ public final class Comparison {
 
     /// The same for a caller that may have the facts of either design.
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, KnownFacts known) {
-        return of(before, after, status, checker, List.of(), false, known);
+        return new Comparison(before, after, status, checker, List.of(), known);
     }
 
     /// Compares a cluster's files with a design. The settings of the cluster's operators are listed as differences, but the script keeps
@@ -144,19 +131,13 @@ public final class Comparison {
 
     /// The same for a caller that may have the facts of either design.
     public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker, KnownFacts known) {
-        return of(cluster, after, status, checker,
-                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList(), true, known);
-    }
-
-    private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
-            boolean isOfCluster, KnownFacts known) {
-        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker, kept,
-                isOfCluster, known);
+        return new Comparison(cluster, after, status, checker,
+                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList(), known);
     }
 
     /// Returns the settings of operators that are among the [#changes], but that the script does not change.
     public List<OperatorSetting> keptSettings() {
-        return kept;
+        return scripted.kept();
     }
 
     /// Whether anything but kept settings differs.
@@ -166,15 +147,7 @@ public final class Comparison {
 
     /// Returns the [#changes] as the script makes them: without the kept settings, and without objects that differ in nothing else.
     public List<ObjectChange> appliedChanges() {
-        return applied.get();
-    }
-
-    private List<ObjectChange> withoutKeptSettings() {
-        if (kept.isEmpty()) {
-            return changes;
-        }
-        Set<ObjectKey> listed = changes.stream().map(ObjectChange::key).collect(Collectors.toSet());
-        return Differences.between(before, deployed).stream().filter(change -> listed.contains(change.key())).toList();
+        return scripted.applied();
     }
 
     /// How the cluster of the earlier design stands, if its CIB says so.
@@ -206,7 +179,7 @@ public final class Comparison {
         Verdicts now = Verdicts.of(aligned.after(), later, checker, Scope.everything(List.of()));
         return new Judged(aligned, old, now, new GoalComparison(old.check(), now.check()),
                 changes.isEmpty() ? List.of() : List.copyOf(new ResourceMoves(earlier, later).all()),
-                changes.isEmpty() ? List.of() : Hazards.of(before, OperatorSettings.keep(kept, after), changes, earlier, later));
+                changes.isEmpty() ? List.of() : Hazards.of(before, OperatorSettings.keep(scripted.kept(), after), changes, earlier, later));
     }
 
     /// A design with some differences taken back can be one of the two sides.
@@ -425,14 +398,12 @@ public final class Comparison {
 
     /// The same for variants of the two designs, such as those with hidden passwords.
     public ExportResult script(Design earlier, Design later, ExportOptions options) {
-        return ChangeScript.of(checker.described(earlier), checker.described(later), changes, kept, isOfCluster, options);
+        return scripted.script(earlier, later, options);
     }
 
     /// Returns the work that the script leaves to the administrator, in order.
     public List<String> manualSteps() {
-        return !needsScript() ? List.of()
-                : ChangeScript.manualSteps(checker.described(before), checker.described(OperatorSettings.keep(kept, after)), changes)
-                        .stream().map(LeftOut::message).toList();
+        return scripted.manualSteps().stream().map(ManualStep::timedText).toList();
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

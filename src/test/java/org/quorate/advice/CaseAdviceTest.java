@@ -34,9 +34,9 @@ class CaseAdviceTest {
             Add a replica of stock-ha on oak3 (synchronous). Remove the constraint not-on-third. Set clone-max=3 on stock-ha
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
             advice/fence-copied           | Set pcmk_host_list=fern2 on fence-fern2
-            advice/shop-one-array         | Add the array san-2 in rack-2. Mirror san-1 to san-2
+            advice/shop-one-array         | Add the array san-2 in rack-2. Mirror the volume vm-disks of san-1 to san-2
             advice/disk-in-host           | Move the disks of erp from kvm1-ssd to netapp
-            advice/rings-on-one-switch    | Move one hb0 cable of each host from swa to swb
+            advice/rings-on-one-switch    | Move one hb0 cable of kvm1 to kvm3 from swa to swb
             advice/pinned-connections     | Remove the constraints avoid-app1-on-kvm2, avoid-app1-on-kvm3, avoid-app2-on-kvm2 \
             and avoid-app2-on-kvm3
             verdicts/pair-lun-one-host    | Map volume stock of shelf to fern2
@@ -44,7 +44,7 @@ class CaseAdviceTest {
             """)
     void theOnlyAdviceCuresTheCause(String name, String label) throws IOException {
         assertThat(Advise.goals(read(name)).advice()).singleElement()
-                .satisfies(advice -> assertThat(String.join(". ", advice.instructions().all())).isEqualTo(label));
+                .satisfies(advice -> assertThat(String.join(". ", advice.instructions().headlines())).isEqualTo(label));
     }
 
     @Test
@@ -97,7 +97,7 @@ class CaseAdviceTest {
         assertThat(advice.changes()).containsExactly("Use a separate site as the third place: add a quorum device and enable diskless SBD");
         assertThat(advice.text()).contains("Buy: 1 site and 1 qnetd host. Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
-                "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
+                "Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
         assertThat(goals.advice().getLast().weakness().errors()).extracting(Finding::rule).containsOnly("DOM-02");
         assertThat(List.of(advisor.forScenario(Advise.instants(ship, "engine")), Advise.finding(ship, "DOM-01")))
                 .allSatisfy(plan -> assertThat(texts(plan)).isEqualTo(texts(goals)));

@@ -76,10 +76,11 @@ class FinalEditTest {
         step(GoalCases.parsed(SECOND_SWITCH), new Assumed(Assumed.OUTLET, "8 of strip for spare"));
         step(withSecondFeed(SECOND_SWITCH.replace("{source: strip}", "{source: bar, outlet: 20}")));
 
-        assertThat(changes()).containsExactly(List.of("Add the feed ups with a PDU (bar).", "Add the switch spare, powered by bar."),
-                List.of("Connect a second power supply of each host to bar."));
+        assertThat(changes()).containsExactly(List.of("Add the power feed ups.", "Add the PDU bar, powered by ups.",
+                "Add the switch spare, powered by bar."),
+                List.of("Connect a second power supply of n1 to n5 to bar. Use the outlets that the design specifies."));
         assertThat(String.join(" ", tasks())).containsOnlyOnce("Buy ").contains("Assumed outlets of bar: ", "20 for spare",
-                "1 to 5 for n1 to n5").doesNotContain("strip", "maintenance window");
+                "1 to 5 for n1 to n5").doesNotContain("strip", "cluster stop");
     }
 
     @Test
@@ -87,8 +88,8 @@ class FinalEditTest {
         step(GoalCases.parsed(SECOND_SWITCH));
         step(withSecondFeed(SECOND_SWITCH.replace("{source: strip}", "{source: bar}").replace("strip, outlet: 9", "bar, outlet: 9")));
 
-        assertThat(tasks()).filteredOn(task -> task.contains("maintenance window"))
-                .containsExactly("Move the only power cord of core in a maintenance window.");
+        assertThat(tasks()).filteredOn(task -> task.contains("cluster stop")).singleElement().asString()
+                .startsWith("Move the power cord of core to outlet 9 of bar. Unless the cluster survives a failure of core");
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.diff.instructions.Instructions;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -83,10 +84,10 @@ class FirstDraftLawTest {
 
     private static void assertDescribesFinalEdit(Plan plan) {
         if (!plan.advice().isEmpty()) {
-            List<String> difference = FinalEdit.instructions(plan.advice().getFirst().before(), plan.advice().getLast().after()).all();
+            List<String> difference = Instructions.brief(plan.advice().getFirst().before(), plan.advice().getLast().after()).changes();
             assertThat(plan.steps().stream().filter(step -> step.cure().isPresent()).flatMap(step -> step.lines().stream())
                     .filter(line -> line.role() == Proposal.Role.CHANGE).map(line -> line.text().replace(FinalEdit.UNSAFE_MARK, "")))
-                    .containsExactlyInAnyOrderElementsOf(difference.stream().map(text -> text + ".").toList());
+                    .containsExactlyInAnyOrderElementsOf(difference);
         }
     }
 

@@ -171,7 +171,7 @@ class GoalPlanTest {
         Advice advice = Advise.first(requiring(design, FailureKind.STORAGE));
 
         assertThat(advice.isUnsafe()).isFalse();
-        assertThat(advice.text()).contains("Mirror array", "Update the scenario \"outage\"");
+        assertThat(advice.text()).contains("Mirror the volume lun of array", "Update the scenario \"outage\"");
     }
 
     @Test

@@ -94,7 +94,7 @@ class LocalDisksAdviceTest {
     void theSetupOfDrbdIsManualWork() throws IOException {
         assertThat(Advise.first(draft("data/local-disks")).text()).contains("protocol C", "create-md", "resource-and-stonith",
                 "box2 to /dev/drbd/by-res/box2/0 on n2", "Replicate the volume box2 from disk2 to disk1.",
-                "Use /dev/drbd/by-res/box1/0 for the disks of box1.");
+                "Move the disks of box1 to /dev/drbd/by-res/box1/0.");
     }
 
     @Test

@@ -80,7 +80,7 @@ class SbdAdviceTest {
         assertThat(advice.edit().assumed()).extracting(Assumed::what).contains("SBD disk");
         assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.SINGLE_SBD_DISK);
         assertThat(advice.promise().text()).contains("cannot verify sbd");
-        assertThat(String.join(" ", advice.instructions().manualWork())).contains("Restart the whole cluster", "sbd query-watchdog",
+        assertThat(advice.text()).contains("pcs cluster stop --all", "sbd query-watchdog",
                 "sbd_remote");
     }
 
@@ -133,9 +133,8 @@ class SbdAdviceTest {
         Advice advice = finished(draft("pair-on-vmware"));
 
         assertDiskIsLastLevel(advice.after().facts());
-        assertThat(String.join(" ", advice.instructions().manualWork())).contains("virtual watchdog", "vSphere 7", "Red Hat");
-        assertThat(finished(draft("pair-on-vmware", "RHEL 9.4", "Debian 12")).instructions().manualWork()).noneMatch(each -> each.contains(
-                "Red Hat"));
+        assertThat(advice.text()).contains("virtual watchdog", "vSphere 7", "Red Hat");
+        assertThat(finished(draft("pair-on-vmware", "RHEL 9.4", "Debian 12")).text()).doesNotContain("Red Hat");
     }
 
     @Test

@@ -37,11 +37,11 @@ class WholePlanTest {
                   switches: [{name: core, place: %s, supplies: [{source: %s}]}]
                 """;
 
-        Instructions move = FinalEdit.instructions(DesignCheck.of(Advise.CHECKER, GoalCases.parsed(design.formatted("left", "mains"))),
+        Instructions move = Instructions.complete(DesignCheck.of(Advise.CHECKER, GoalCases.parsed(design.formatted("left", "mains"))),
                 DesignCheck.of(Advise.CHECKER, GoalCases.parsed(design.formatted("right", "ups"))));
 
-        assertThat(move.all()).containsExactly("Move core to right, powered by ups");
-        assertThat(move.manualWork()).singleElement().asString().startsWith("Move core in a maintenance window");
+        assertThat(move.changes()).containsExactly("Move core to right, powered by ups. Unless the cluster survives a failure of core, "
+                + "run pcs cluster stop --all first, and pcs cluster start --all --wait afterwards.");
     }
 
     @Test

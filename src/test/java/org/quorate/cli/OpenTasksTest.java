@@ -37,8 +37,8 @@ class OpenTasksTest {
         List<String> tasks = DesignFile.read(file).design().info().outside();
 
         assertThat(tasks.getFirst()).startsWith("Buy 1 storage array");
-        assertThat(tasks.get(1)).contains("Mirror san-1 to ");
-        assertThat(tasks).anyMatch(task -> task.startsWith("Set up the mirror"));
+        assertThat(tasks.get(2)).contains("Mirror the volume vm-disks of san-1 to ");
+        assertThat(tasks).anyMatch(task -> task.contains("must be synchronous"));
         Answer open = Answer.to("check", file.toString(), "--fail-on", "info");
         assertThat(unwrapped(open.out())).contains(tasks);
         assertThat(unwrapped(firstPage(file))).contains(tasks);
@@ -83,7 +83,7 @@ class OpenTasksTest {
 
         assertThat(Answer.typing("1\n1\n", "fix", whole.toString(), "GOAL-01", "--ask").err()).doesNotContain("powered by mains");
         assertThat(String.join(" ", DesignFile.read(whole).design().info().outside())).containsOnlyOnce("Buy ")
-                .contains("aruba2 in schrank, powered by feed B").doesNotContain("power cord");
+                .contains("aruba2 in schrank, powered by feed-b").doesNotContain("power cord");
 
         assertThat(Answer.typing("1\n", "fix", part.toString(), "GOAL-01", "--ask").err()).containsSubsequence("only a part of the plan",
                 "powered by mains");

@@ -77,8 +77,7 @@ enum AddCapacity implements Cure {
         String label = "Add %s to %s%s".formatted(amounts(missing, nodes.getFirst(), trouble), nodes.size() > 1 ? "each of " : "",
                 Ranges.of(nodes.stream().map(Node::name).toList()));
         return List.of(Candidate.of(label, Optional.of(nodes.getFirst().element()), Candidate.Effort.EQUIPMENT,
-                design -> enlarged(design, nodes, missing, facts.capacity(), isBySize))
-                .needing("Upgrade one host at a time, while it is in standby.").asTotal());
+                design -> enlarged(design, nodes, missing, facts.capacity(), isBySize)).asTotal());
     }
 
     /// Returns what runs on each remaining node. A resource without room goes to the eligible node that lacks the least.

@@ -23,7 +23,6 @@ final class AddGateway implements Cure {
     private static Candidate candidate(Site site) {
         Edit edit = Edit.put("Give %s its own gateway to the clients".formatted(site.name()),
                 new Site(site.id(), site.name(), Optional.of(true)));
-        return new Candidate(edit, Optional.of(site.id()), Effort.EQUIPMENT)
-                .needing("Route the service networks through the gateways of both sites.");
+        return new Candidate(edit, Optional.of(site.id()), Effort.EQUIPMENT);
     }
 }

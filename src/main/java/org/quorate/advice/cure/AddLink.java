@@ -60,7 +60,7 @@ final class AddLink implements Cure {
         trouble.topology().all(Switch.class).max(Comparator.comparing(each -> each.place().isPresent()))
                 .ifPresent(peer -> installSwitches(edits, peer));
         Edit cabling = edits.edit("Add Corosync link %d on a separate network".formatted(ring.link()));
-        return NewLink.needingAddresses(new Candidate(NewLink.over(ring, cabling), Optional.empty(), Effort.EQUIPMENT), ring);
+        return new Candidate(NewLink.over(ring, cabling), Optional.empty(), Effort.EQUIPMENT);
     }
 
     /// Gives the new switches a location and power, if their peer has them.

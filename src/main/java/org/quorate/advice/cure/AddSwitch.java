@@ -94,7 +94,7 @@ final class AddSwitch implements StandardDesign {
                 bonded.isEmpty() ? "" : ", " + loss.names(bonded), new Places(loss.trouble()).in(place));
         Edit cabling =
                 second.cabled(label, design -> ring.cabled(cabled(loss, second, bonded, design), Optional.of(second.device().id())));
-        return NewLink.needingAddresses(candidate(loss, NewLink.over(ring, cabling)), ring);
+        return candidate(loss, NewLink.over(ring, cabling));
     }
 
     private static Design cabled(SwitchLoss loss, SecondSwitch second, List<ElementId> bonded, Design design) {
@@ -119,11 +119,10 @@ final class AddSwitch implements StandardDesign {
         SwitchPair pair = new SwitchPair(loss.failed().id(), second.device().id());
         Edit edit = second.cabled("Add a second switch for %s%s".formatted(loss.names(networks), places.in(place)),
                 design -> pair.moved(design, networks, isLocal));
-        return Optional.of(candidate(loss, edit).needing(
-                "Move the cables of the devices beside %s from %s to it.".formatted(second.device().name(), loss.failed().name())));
+        return Optional.of(candidate(loss, edit));
     }
 
     private static Candidate candidate(SwitchLoss loss, Edit edit) {
-        return Bonding.needed(new Candidate(edit, Optional.of(loss.failed().id()), Effort.EQUIPMENT), loss.trouble().design());
+        return new Candidate(edit, Optional.of(loss.failed().id()), Effort.EQUIPMENT);
     }
 }

@@ -14,9 +14,9 @@ import org.quorate.model.edit.Edit;
 ///
 /// @param edit       its label is an imperative
 /// @param element    the object to look at; empty: the cluster as a whole
-/// @param manualWork sentences on what the change needs outside the design
+/// @param notes      sentences on what the change needs, and no comparison of designs can tell
 /// @param isTotal    whether its label includes what earlier candidates of the same cure have changed
-public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, List<String> manualWork, boolean isTotal) {
+public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, List<String> notes, boolean isTotal) {
 
     /// The work of a change, apart from its purchases.
     public enum Effort {
@@ -57,7 +57,7 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     public Candidate withConsequences(Design design) {
         Edit known = completed(design);
         Edit complete = Edit.of(edit.label(), other -> (other.equals(design) ? known : completed(other)).apply(other));
-        return new Candidate(complete.assuming(known.assumed()), element, effort, manualWork, isTotal);
+        return new Candidate(complete.assuming(known.assumed()), element, effort, notes, isTotal);
     }
 
     private Edit completed(Design design) {
@@ -65,7 +65,7 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     }
 
     Candidate needing(String sentence) {
-        return new Candidate(edit, element, effort, Stream.concat(manualWork.stream(), Stream.of(sentence)).toList(), isTotal);
+        return new Candidate(edit, element, effort, Stream.concat(notes.stream(), Stream.of(sentence)).toList(), isTotal);
     }
 
     Candidate needing(List<String> sentences) {
@@ -77,6 +77,6 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     }
 
     Candidate asTotal() {
-        return new Candidate(edit, element, effort, manualWork, true);
+        return new Candidate(edit, element, effort, notes, true);
     }
 }

@@ -81,10 +81,7 @@ final class MirrorStorage implements Cure {
         luns.replaceAll(lun -> lun.mirrors().isEmpty() ? lun : lun.withWitness(lun.witness().or(() -> witness)));
         Edit edit = Edit.of("Mirror %s to %s".formatted(array.name(), target),
                 design -> Changes.element(design, array.id(), SharedStorage.class, own -> own.withLuns(luns))).then(preparation);
-        String witnessSite = witness.flatMap(trouble.topology()::find).map(site -> ", with a witness in " + site.name()).orElse("");
-        return new Candidate(edit, Optional.of(array.id()), effort).needing(PlaceTree.of(trouble.topology()).isInMachine(array)
-                ? "Set up synchronous replication with automatic failover, for example with DRBD."
-                : "Set up the mirror on the arrays%s. It must be synchronous and fail over automatically.".formatted(witnessSite));
+        return new Candidate(edit, Optional.of(array.id()), effort);
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

@@ -59,7 +59,7 @@ final class MonitorPath implements Cure {
         Edit together = all.stream().map(Candidate::edit).reduce(Edit::then).orElseThrow();
         String label = "%s, and monitor the path of %s".formatted(together.label(), Count.of(all.size() - 1, "more resource"));
         return Optional.of(new Candidate(Edit.of(label, together::apply), all.getFirst().element(), Candidate.Effort.CONFIGURATION,
-                all.stream().flatMap(each -> each.manualWork().stream()).distinct().toList(), false));
+                all.stream().flatMap(each -> each.notes().stream()).distinct().toList(), false));
     }
 
     private static Candidate deepMonitor(MissingMonitor missing, String level) {

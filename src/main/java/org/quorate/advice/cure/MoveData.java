@@ -1,6 +1,5 @@
 package org.quorate.advice.cure;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,21 +64,15 @@ final class MoveData implements StandardDesign {
                 edit = edit.assuming(List.of(new Assumed("device", device)));
             }
         }
-        return new Candidate(edit, Optional.of(volumes.getFirst().owner().id()), effort, manualWork(volumes, array), false);
+        return new Candidate(edit, Optional.of(volumes.getFirst().owner().id()), effort, notes(volumes, array), false);
     }
 
-    private static List<String> manualWork(List<LocalVolume> volumes, SharedStorage array) {
-        List<Element> vms = volumes.stream().map(LocalVolume::owner).filter(VirtualMachine.class::isInstance).toList();
-        List<Element> others = volumes.stream().map(LocalVolume::owner).filter(owner -> !vms.contains(owner)).toList();
-        List<String> work = new ArrayList<>();
-        if (!vms.isEmpty()) {
-            work.add("Copy the disks of %s to %s while each VM is stopped, and enter their new paths in its configuration on all hosts."
-                    .formatted(listed(vms.stream()), array.name()));
-        }
-        if (!others.isEmpty()) {
-            work.add("Stop %s, and copy the data to volumes of %s that all nodes see.".formatted(listed(others.stream()), array.name()));
-        }
-        return work;
+    /// The move of a VM's disks is a manual step.
+    private static List<String> notes(List<LocalVolume> volumes, SharedStorage array) {
+        List<Element> others = volumes.stream().map(LocalVolume::owner).filter(owner -> !(owner instanceof VirtualMachine)).toList();
+        return others.isEmpty() ? List.of()
+                : List.of("Stop %s, and copy the data to volumes of %s that all nodes see.".formatted(listed(others.stream()), array
+                        .name()));
     }
 
     private static String listed(Stream<? extends Element> objects) {

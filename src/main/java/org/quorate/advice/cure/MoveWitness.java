@@ -15,8 +15,6 @@ import org.quorate.model.edit.Edit;
 /// Moves the witness of mirrored volumes from a site with a copy to a third site.
 final class MoveWitness implements Cure {
 
-    static final String WORK = "Install the witness of the mirror in a site that has no copy, and register it with both arrays.";
-
     @Override
     public List<Candidate> against(Trouble trouble) {
         List<ElementId> withCopies = SharedVolume.in(trouble.topology()).stream().filter(volume -> volume.copies().size() > 1)
@@ -24,7 +22,7 @@ final class MoveWitness implements Cure {
         Optional<ElementId> shown = trouble.topology().all(SharedStorage.class)
                 .filter(storage -> storage.luns().stream().anyMatch(lun -> lun.witness().isPresent())).map(SharedStorage::id).findFirst();
         return edit(trouble, Destination.thirdSite(withCopies, trouble)).stream()
-                .map(edit -> new Candidate(edit, shown, Candidate.Effort.MACHINE).needing(WORK)).toList();
+                .map(edit -> new Candidate(edit, shown, Candidate.Effort.MACHINE)).toList();
     }
 
     /// Also gives a witness to a mirror between two sites that specifies none. Empty: no volume needs the third site.

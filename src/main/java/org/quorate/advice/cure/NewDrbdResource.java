@@ -132,7 +132,7 @@ final class NewDrbdResource {
     }
 
     /// Returns the work on the nodes, in its order.
-    static List<String> manualWork(List<NewDrbdResource> all) {
+    static List<String> notes(List<NewDrbdResource> all) {
         String nodes = listed(all.stream().flatMap(each -> each.pair.stream()).map(Node::name));
         List<String> work = new ArrayList<>();
         String resources = (all.size() > 1 ? "each of " : "") + listed(all.stream().map(each -> each.name));

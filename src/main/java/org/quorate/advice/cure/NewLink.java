@@ -18,8 +18,4 @@ final class NewLink {
                 ring.network().subnet().map(text -> new Assumed("subnet of " + ring.network().name(), text)).stream().toList();
         return cabling.then(Edit.of("", design -> NewLinks.linked(design, ring.link(), ring.network()))).assuming(subnet);
     }
-
-    static Candidate needingAddresses(Candidate candidate, NewRing ring) {
-        return candidate.needing("Configure the address of each cluster node on %s.".formatted(ring.network().name()));
-    }
 }

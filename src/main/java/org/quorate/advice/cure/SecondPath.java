@@ -97,7 +97,7 @@ final class SecondPath implements Cure {
         Effort effort = connected.stream().allMatch(VirtualMachine.class::isInstance) ? Effort.OPTION : Effort.EQUIPMENT;
         String names = Names.listed(connected.stream().map(Element::name).toList(), NAMED);
         Candidate candidate = Candidate.of(label.apply(names), Optional.of(shown.id()), effort, edit.change());
-        return Optional.of(Bonding.needed(candidate, trouble.design()));
+        return Optional.of(candidate);
     }
 
     private static int cables(Element device, Topology topology) {

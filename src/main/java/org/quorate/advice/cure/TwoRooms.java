@@ -83,13 +83,13 @@ final class TwoRooms implements StandardDesign {
                 add("move the quorum device", MoveQuorumDevice.moving(device.orElseThrow(), third, trouble),
                         List.of(AddQuorumDevice.INDEPENDENT));
             }
-            MoveWitness.edit(trouble, third).ifPresent(edit -> add("run the witness", edit, List.of(MoveWitness.WORK)));
+            MoveWitness.edit(trouble, third).ifPresent(edit -> add("run the witness", edit, List.of()));
         }
 
-        void add(String change, Edit edit, List<String> manualWork) {
+        void add(String change, Edit edit, List<String> notes) {
             changes.add(change);
             edits.apply(edit);
-            work.addAll(manualWork);
+            work.addAll(notes);
         }
 
         Candidate candidate() {

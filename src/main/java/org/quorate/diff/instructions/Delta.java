@@ -10,9 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Machine;
-import org.quorate.model.PlaceTree;
 import org.quorate.model.Topology;
 import org.quorate.text.Ranges;
 
@@ -71,11 +69,6 @@ final class Delta {
         return later.nodes().all().stream().filter(node -> earlier.nodes().find(node.name()).isEmpty()).toList();
     }
 
-    /// Whether an object is in another place. The instruction for that move also names its new power sources and switches.
-    boolean isMoved(Changed<?> change) {
-        return !PlaceTree.place(change.old()).equals(PlaceTree.place(change.now()));
-    }
-
     void cover(ElementId id) {
         covered.add(id);
     }
@@ -92,26 +85,12 @@ final class Delta {
         return after.find(id).or(() -> before.find(id)).map(Element::name).orElse(id.value());
     }
 
-    String namesOf(Collection<ElementId> ids) {
-        return Ranges.sorted(ids.stream().map(this::name).toList());
-    }
-
     static String names(Collection<? extends Element> elements) {
         return Ranges.sorted(elements.stream().map(Element::name).toList());
     }
 
     static List<ElementId> elements(List<Node> nodes) {
         return nodes.stream().map(Node::element).toList();
-    }
-
-    /// Returns `of n1 and n2`, or `of each host and of filer`.
-    String ofOwners(List<? extends Element> owners) {
-        List<? extends Element> others = owners.stream().filter(each -> !(each instanceof Host)).toList();
-        int hosts = owners.size() - others.size();
-        if (hosts < 2 || hosts < after.all(Host.class).count()) {
-            return "of " + names(owners);
-        }
-        return "of each host" + (others.isEmpty() ? "" : " and of " + names(others));
     }
 
     /// Returns ` in rack-1`, or nothing if the place is not known.

@@ -80,12 +80,10 @@ record FencingInstructions(Delta delta) {
                 .filter(device -> hasOtherLevels || delta.isNew(device.primitive().id())).toList();
     }
 
-    /// The machine may have got a watchdog.
     private void coverDevicesAndLevels(Node node, List<FenceDevice> devices) {
         devices.forEach(device -> delta.cover(device.primitive().id()));
         delta.cover(delta.earlier().fencing().levels(node.name()));
         delta.cover(delta.later().fencing().levels(node.name()));
-        node.machine().ifPresent(delta::cover);
     }
 
     /// @param devices of one kind

@@ -2,46 +2,54 @@ package org.quorate.diff.instructions;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.export.change.HardwareChange;
+import org.quorate.export.change.HardwareChange.Added;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
-import org.quorate.model.Pdu;
-import org.quorate.model.PlaceTree;
+import org.quorate.model.ElementIds;
 
 /// One imperative, with the objects that it is about.
 ///
 /// @param subjects   empty: the cluster as a whole
 /// @param isAddition whether it creates its subjects
-/// @param needs      the places and power sources of the objects that it creates
-record Instruction(String text, Set<ElementId> subjects, boolean isAddition, Set<ElementId> needs) {
+/// @param needs      what the objects that it creates refer to
+/// @param step       empty if the script does the work
+record Instruction(String text, Set<ElementId> subjects, boolean isAddition, Set<ElementId> needs, Optional<ManualStep> step) {
 
     static Instruction ofCluster(String text) {
         return about(text, List.of());
     }
 
     static Instruction about(String text, Collection<ElementId> subjects) {
-        return new Instruction(text, Set.copyOf(subjects), false, Set.of());
+        return new Instruction(text, Set.copyOf(subjects), false, Set.of(), Optional.empty());
     }
 
     static Instruction changing(String text, Collection<? extends Element> subjects) {
-        return new Instruction(text, ids(subjects), false, Set.of());
+        return new Instruction(text, ids(subjects), false, Set.of(), Optional.empty());
     }
 
     static Instruction adding(String text, Collection<? extends Element> added) {
-        Set<ElementId> needs = new HashSet<>();
-        for (Element element : added) {
-            PlaceTree.place(element).ifPresent(needs::add);
-            if (element instanceof Equipment equipment) {
-                needs.addAll(PowerInstructions.sources(equipment));
-            } else if (element instanceof Pdu pdu) {
-                pdu.feed().ifPresent(needs::add);
-            }
-        }
-        return new Instruction(text, ids(added), true, Set.copyOf(needs));
+        return new Instruction(text, ids(added), true, references(added), Optional.empty());
+    }
+
+    static Instruction of(ManualStep step) {
+        List<HardwareChange> changes = step.hardware().map(ManualStep.Hardware::changes).orElse(List.of());
+        List<Element> added = changes.stream().filter(change -> change.work() instanceof Added).map(HardwareChange::object).toList();
+        return new Instruction(step.hardware().map(ManualStep.Hardware::action).orElse(step.text()),
+                ids(changes.stream().map(HardwareChange::object).toList()), !added.isEmpty(), references(added), Optional.of(step));
+    }
+
+    private static Set<ElementId> references(Collection<? extends Element> elements) {
+        return elements.stream().flatMap(ElementIds::within).collect(Collectors.toUnmodifiableSet());
+    }
+
+    String sentences() {
+        return step.map(ManualStep::text).orElse(text + ".");
     }
 
     private static Set<ElementId> ids(Collection<? extends Element> elements) {
@@ -49,7 +57,7 @@ record Instruction(String text, Set<ElementId> subjects, boolean isAddition, Set
     }
 
     Instruction followedBy(String end) {
-        return new Instruction(text + end, subjects, isAddition, needs);
+        return new Instruction(text + end, subjects, isAddition, needs, step);
     }
 
     boolean sharesSubjectWith(Instruction other) {

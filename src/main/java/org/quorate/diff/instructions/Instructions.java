@@ -1,53 +1,63 @@
 package org.quorate.diff.instructions;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
+import org.quorate.diff.ScriptedChange;
 import org.quorate.export.change.Differences;
+import org.quorate.export.pcs.HardwareSteps;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.model.Design;
+import org.quorate.simulate.safety.CheckedDesign;
 
-/// The difference between two designs, as short imperatives without a full stop.
+/// The difference between two designs: the manual steps of its change script, and short imperatives for what the script itself does.
 public final class Instructions {
 
-    private final Map<Topic, List<Instruction>> byTopic = new EnumMap<>(Topic.class);
+    record Entry(Topic topic, Instruction instruction) {}
 
-    Instructions() {
+    private final List<Entry> entries;
+
+    Instructions(List<Entry> entries) {
+        this.entries = List.copyOf(entries);
     }
 
-    /// @param earlier the facts of the design before
-    /// @param later   those of the design after
-    public static Instructions between(Design before, Facts earlier, Design after, Facts later) {
-        Delta delta = new Delta(before.topology(), earlier, after.topology(), later);
-        Instructions result = new Instructions();
-        PlaceInstructions places = new PlaceInstructions(delta);
-        NetworkInstructions network = new NetworkInstructions(delta);
-        result.add(Topic.PLACES, places.ofSitesAndRacks());
-        result.add(Topic.POWER, new PowerInstructions(delta).all());
-        result.add(Topic.EQUIPMENT, places.ofEquipment());
-        result.add(Topic.CABLES, network.ofCables());
-        result.add(Topic.STORAGE, new StorageInstructions(delta).all());
-        result.add(Topic.QUORUM_DEVICE, places.ofQuorumDevice());
-        result.add(Topic.COROSYNC_LINKS, network.ofCorosyncLinks());
-        result.add(Topic.FENCING, new FencingInstructions(delta).all());
-        RemainingInstructions remaining = new RemainingInstructions(delta, Differences.between(before, after));
-        result.add(Topic.OTHER_HARDWARE, remaining.ofHardware());
-        result.add(Topic.OTHER_CONFIGURATION, remaining.ofConfiguration());
-        if (result.all().isEmpty()) {
-            result.add(Topic.OTHER_CONFIGURATION, remaining.ofAnyObject());
+    /// Has only those manual steps that change hardware, which are quick to find.
+    public static Instructions brief(CheckedDesign before, CheckedDesign after) {
+        return between(before, after, HardwareSteps.between(before.facts(), after.facts()));
+    }
+
+    /// Has the manual steps that `diff` prints.
+    public static Instructions complete(CheckedDesign before, CheckedDesign after) {
+        Map<String, String> agents = before.facts().topology().ownAgents();
+        UnaryOperator<Design> described = design -> design.withTopology(design.topology().withOwnAgents(agents));
+        return between(before, after, new ScriptedChange(before.design(), after.design(), List.of(), described).manualSteps());
+    }
+
+    private static Instructions between(CheckedDesign before, CheckedDesign after, List<ManualStep> steps) {
+        Delta delta = new Delta(before.design().topology(), before.facts(), after.design().topology(), after.facts());
+        List<Entry> entries = new ArrayList<>();
+        steps.forEach(step -> entries.add(new Entry(Topic.of(step), Instruction.of(step))));
+        add(entries, Topic.NODES, new NodeInstructions(delta).all());
+        add(entries, Topic.FENCING, new FencingInstructions(delta).all());
+        RemainingInstructions remaining = new RemainingInstructions(delta, Differences.between(before.design(), after.design()));
+        add(entries, Topic.OTHER_CONFIGURATION, remaining.ofConfiguration());
+        if (entries.stream().allMatch(entry -> entry.topic() == Topic.MANUAL_WORK)) {
+            add(entries, Topic.OTHER_CONFIGURATION, remaining.ofAnyObject());
         }
-        result.add(Topic.DOWNTIME, new DowntimeInstructions(delta).all());
-        result.add(Topic.SBD, new SbdInstructions(delta).all());
-        return result;
+        return new Instructions(entries);
     }
 
-    public static Instructions joined(List<Instructions> parts) {
-        Instructions result = new Instructions();
-        parts.forEach(part -> part.byTopic.forEach(result::add));
-        return result;
+    private static void add(List<Entry> entries, Topic topic, List<Instruction> instructions) {
+        instructions.forEach(instruction -> entries.add(new Entry(topic, instruction)));
+    }
+
+    /// Returns the instructions that any of the shares has, in their order here.
+    public Instructions joined(List<Instructions> shares) {
+        return new Instructions(entries.stream().filter(entry -> shares.stream().anyMatch(share -> share.entries.contains(entry)))
+                .toList());
     }
 
     /// Gives each instruction to one of the steps that together make this difference.
@@ -59,42 +69,39 @@ public final class Instructions {
 
     /// Whether a difference that includes this one still changes any of its objects.
     public boolean hasEffectOn(Instructions whole) {
-        return stream().anyMatch(own -> whole.stream().anyMatch(own::sharesSubjectWith));
+        return of(Topic::isChange).anyMatch(own -> whole.of(Topic::isChange).anyMatch(own::sharesSubjectWith));
     }
 
-    Stream<Instruction> stream() {
-        return byTopic.values().stream().flatMap(List::stream);
+    List<Entry> entries() {
+        return entries;
     }
 
-    void add(Topic topic, List<Instruction> instructions) {
-        byTopic.computeIfAbsent(topic, _ -> new ArrayList<>()).addAll(instructions);
+    Stream<Instruction> of(Predicate<Topic> isWanted) {
+        return entries.stream().filter(entry -> isWanted.test(entry.topic())).map(Entry::instruction);
     }
 
-    List<Instruction> of(Topic topic) {
-        return byTopic.getOrDefault(topic, List.of());
+    /// Returns the changes to hardware and cluster, without procedures and full stops.
+    public List<String> headlines() {
+        return of(Topic::isChange).map(Instruction::text).toList();
     }
 
-    /// Returns what no export can do: the work on places, equipment, cables and volumes.
-    public List<String> hardware() {
-        return texts(Topic::isHardware);
+    /// Returns the changes to hardware and cluster in full.
+    public List<String> changes() {
+        return of(Topic::isChange).map(Instruction::sentences).toList();
     }
 
-    /// Returns the changes to the cluster.
+    /// Returns those of the [#changes] that the script makes.
     public List<String> configuration() {
-        return texts(Topic::isConfiguration);
+        return of(Topic::isConfiguration).map(Instruction::sentences).toList();
     }
 
-    /// Returns the changes to hardware and cluster.
-    public List<String> all() {
-        return texts(topic -> !topic.isManualWork());
+    /// Returns all manual steps in their order, including those among the [#changes].
+    public List<ManualStep> manualSteps() {
+        return of(_ -> true).flatMap(instruction -> instruction.step().stream()).toList();
     }
 
-    /// Returns the work that these changes need, and that a design does not show.
-    public List<String> manualWork() {
-        return texts(Topic::isManualWork);
-    }
-
-    private List<String> texts(Predicate<Topic> isWanted) {
-        return Stream.of(Topic.values()).filter(isWanted).flatMap(topic -> of(topic).stream()).map(Instruction::text).toList();
+    /// Returns the manual steps that are not among the [#changes].
+    public List<ManualStep> furtherSteps() {
+        return of(topic -> !topic.isChange()).flatMap(instruction -> instruction.step().stream()).toList();
     }
 }

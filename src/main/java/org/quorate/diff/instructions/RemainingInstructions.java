@@ -44,11 +44,6 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     private static final int MOST_VALUES = 3;
     private static final int LONGEST_VALUE = 40;
 
-    List<Instruction> ofHardware() {
-        Stream<ObjectChange> hardware = open().filter(change -> change.key().type() == Type.HARDWARE);
-        return hardware.map(RemainingInstructions::general).toList();
-    }
-
     List<Instruction> ofConfiguration() {
         List<Instruction> sentences = new ArrayList<>(ofNewResources());
         sentences.addAll(ofNewConstraints());
@@ -79,7 +74,7 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
     /// The settings of SBD belong to the fencing that introduces it.
     private boolean isOfConfiguration(ObjectChange change) {
         return switch (change.key().type()) {
-            case HARDWARE, COROSYNC, LINK_NETWORKS, REPLICAS -> false;
+            case HARDWARE, QUORUM_DEVICE_HARDWARE, COROSYNC, LINK_NETWORKS, REPLICAS -> false;
             case SBD -> change.kind() == Kind.CHANGED && sbdDisks(delta.before()).equals(sbdDisks(delta.after()));
             case PROPERTIES -> !isOnlyWatchdogTimeout(change);
             default -> true;

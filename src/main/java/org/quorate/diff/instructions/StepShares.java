@@ -5,43 +5,45 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.quorate.diff.instructions.Instructions.Entry;
 
 /// Divides the instructions for a whole plan among its steps.
 ///
 /// An object is added, in its final state, by the first step that has it or needs it. Any other change belongs to the last step that
-/// works on its subject, because that step sets the final value.
+/// works on its subject, because that step sets the final value. The further manual steps form one procedure, and stay together.
 ///
 /// @param steps the difference that each step makes by itself
 record StepShares(Instructions whole, List<Instructions> steps) {
 
-    private record Share(Topic topic, Instruction instruction, int step) {}
+    private record Share(Entry entry, int step) {}
 
     List<Instructions> all() {
+        int ofProcedure = stepsWith(topic -> topic == Topic.NODES || topic == Topic.FENCING, _ -> true).max().orElse(steps.size() - 1);
         List<Share> shares = new ArrayList<>();
-        for (Topic topic : List.of(Topic.values()).reversed()) {
-            for (Instruction instruction : whole.of(topic).reversed()) {
-                int firstUse = shares.stream().filter(later -> instruction.isNeededBy(later.instruction())).mapToInt(Share::step).min()
-                        .orElse(steps.size());
-                shares.addFirst(new Share(topic, instruction, Math.min(firstUse, origin(topic, instruction))));
-            }
+        for (Entry entry : whole.entries().reversed()) {
+            int firstUse = shares.stream().filter(later -> entry.instruction().isNeededBy(later.entry().instruction()))
+                    .mapToInt(Share::step).min().orElse(steps.size());
+            shares.addFirst(new Share(entry, entry.topic().isChange() ? Math.min(firstUse, origin(entry)) : ofProcedure));
         }
-        List<Instructions> result = Stream.generate(Instructions::new).limit(steps.size()).toList();
-        shares.forEach(share -> result.get(share.step()).add(share.topic(), List.of(share.instruction())));
+        List<Instructions> result = new ArrayList<>();
+        for (int i = 0; i < steps.size(); i++) {
+            int step = i;
+            result.add(new Instructions(shares.stream().filter(share -> share.step() == step).map(Share::entry).toList()));
+        }
         return result;
     }
 
-    private int origin(Topic topic, Instruction instruction) {
-        List<Topic> same = List.of(topic);
+    private int origin(Entry entry) {
+        Predicate<Topic> same = entry.topic()::equals;
+        Instruction instruction = entry.instruction();
         List<OptionalInt> choices = List.of(
                 stepsWith(same, own -> instruction.isAddition() && own.isAddition() && own.sharesSubjectWith(instruction)).min(),
-                stepsWith(same, instruction::equals).max(), stepsWith(same, instruction::sharesSubjectWith).max(),
-                stepsWith(List.of(Topic.values()), instruction::sharesSubjectWith).max());
+                stepsWith(same, own -> own.text().equals(instruction.text())).max(), stepsWith(same, instruction::sharesSubjectWith).max(),
+                stepsWith(Topic::isChange, instruction::sharesSubjectWith).max());
         return choices.stream().flatMapToInt(OptionalInt::stream).findFirst().orElse(steps.size() - 1);
     }
 
-    private IntStream stepsWith(List<Topic> topics, Predicate<Instruction> isWanted) {
-        return IntStream.range(0, steps.size())
-                .filter(step -> topics.stream().flatMap(topic -> steps.get(step).of(topic).stream()).anyMatch(isWanted));
+    private IntStream stepsWith(Predicate<Topic> topics, Predicate<Instruction> isWanted) {
+        return IntStream.range(0, steps.size()).filter(step -> steps.get(step).of(topics).anyMatch(isWanted));
     }
 }

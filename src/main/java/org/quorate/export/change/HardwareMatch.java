@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.designfile.ElementEntries;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;
@@ -25,9 +28,12 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
@@ -47,31 +53,129 @@ public final class HardwareMatch {
     private final Topology after;
     /// The two ids of each renamed object, in both directions.
     private final Map<ElementId, ElementId> renamed = new HashMap<>();
+
+    /// For an earlier id, that of the object which takes over its users, whether it is renamed or replaced.
+    private final Map<ElementId, ElementId> successors = new HashMap<>();
+    private final boolean describesRoom;
     private final List<PhysicalElement> installed = new ArrayList<>();
+    private final List<PhysicalElement> unconfirmed = new ArrayList<>();
     private final List<PhysicalElement> removed = new ArrayList<>();
 
     public HardwareMatch(Topology before, Topology after) {
         this.before = before;
         this.after = after;
+        describesRoom = !before.all(PhysicalElement.class).allMatch(ElementEntries::hasOnlyName);
         boolean haveHardware = has(before, PhysicalElement.class) && has(after, PhysicalElement.class);
         if (!haveHardware || unmatched(before, after).isEmpty() && unmatched(after, before).isEmpty()) {
             return;
         }
         Map<ElementId, List<Element>> earlierUsers = users(before);
         Map<ElementId, List<Element>> laterUsers = users(after);
-        KINDS.reversed().forEach(kind -> findRenames(kind, earlierUsers, laterUsers));
-        installed.addAll(onlyIn(after, before, laterUsers));
-        removed.addAll(onlyIn(before, after, earlierUsers).reversed());
-        removed.removeIf(element -> element instanceof Machine && ElementEntries.hasOnlyName(element));
+        KINDS.reversed().forEach(kind -> findSuccessors(kind, earlierUsers, laterUsers));
+        findAdditions(laterUsers);
+        Set<ElementId> omitted = withReferences(gapFillers(before, after, earlierUsers), before, after);
+        removed.addAll(onlyIn(before, after, earlierUsers, omitted).reversed());
+        removed.removeIf(element -> element instanceof Machine && ElementEntries.hasOnlyName(element) || isStillUsed(element));
+    }
+
+    /// An object of a kind that the earlier design lacks is new if something new or changed needs it.
+    private void findAdditions(Map<ElementId, List<Element>> users) {
+        List<PhysicalElement> fillers = gapFillers(after, before, users);
+        Set<ElementId> described = withReferences(fillers, after, before);
+        List<PhysicalElement> needed = new ArrayList<>(onlyIn(after, before, users, described));
+        for (PhysicalElement element : unmatched(after, before)) {
+            boolean hasUser = users.getOrDefault(element.id(), List.of()).stream()
+                    .anyMatch(user -> user instanceof ClusterElement || counterpart(user, before).isPresent());
+            boolean hasSbdDisk = element instanceof SharedStorage storage && storage.luns().stream().anyMatch(this::isNewSbdDisk);
+            if (hasSbdDisk || (hasUser && !described.contains(element.id()))) {
+                needed.add(element);
+            }
+        }
+        Set<ElementId> added = withReferences(needed, after, before);
+        // A VM without a storage may have a local disk, so its storage can be new.
+        Set<ElementId> existing = withReferences(fillers.stream().filter(each -> !(each instanceof SharedStorage)).toList(), after, before);
+        for (PhysicalElement element : unmatched(after, before)) {
+            if (added.contains(element.id()) && !described.contains(element.id())) {
+                installed.add(element);
+            } else if (describesRoom && !existing.contains(element.id())) {
+                unconfirmed.add(element);
+            }
+        }
+    }
+
+    Topology before() {
+        return before;
+    }
+
+    Topology after() {
+        return after;
+    }
+
+    /// Whether the earlier design has more than the names of machines, which is all that an import finds.
+    boolean describesRoom() {
+        return describesRoom;
+    }
+
+    boolean isNewSbdDisk(Lun volume) {
+        return holdsSbdDisk(volume, after) && !holdsSbdDisk(volume, before);
+    }
+
+    private static boolean holdsSbdDisk(Lun volume, Topology topology) {
+        return topology.cluster().sbd().filter(sbd -> sbd.disks().stream().anyMatch(volume::holds)).isPresent();
+    }
+
+    /// Whether the later cluster still names an address or a device of earlier hardware, and no later hardware has it.
+    boolean isStillUsed(Object hardware) {
+        Stream<Object> parts = !(hardware instanceof Network network) ? Stream.of(hardware)
+                : before.all(PhysicalElement.class).flatMap(each -> Ports.on(each, network.id()).stream());
+        List<Object> configuration = Stream.<Object>concat(after.all(ClusterElement.class), after.cluster().sbd().stream()).toList();
+        List<PhysicalElement> room = after.all(PhysicalElement.class).toList();
+        return parts.flatMap(HardwareMatch::handles).anyMatch(handle -> mentions(configuration, handle) && !mentions(room, handle));
+    }
+
+    /// Returns the texts by which a cluster's configuration can refer to hardware.
+    private static Stream<String> handles(Object hardware) {
+        Stream<String> own = switch (hardware) {
+            case Port port -> port.fixedAddress().map(Addresses::plain).stream();
+            case Pdu pdu -> pdu.address().stream();
+            case SharedStorage storage -> Stream.concat(Stream.of(storage.name()),
+                    storage.luns().stream().map(volume -> volume.device().orElse(volume.name())));
+            default -> Stream.empty();
+        };
+        return hardware instanceof Element element ? Stream.concat(own, Ports.all(element).stream().flatMap(HardwareMatch::handles)) : own;
+    }
+
+    private static boolean mentions(Object value, String handle) {
+        Pattern word = Pattern.compile("(?<![\\w.])" + Pattern.quote(handle) + "(?!\\w)");
+        return Components.contains(value, part -> part instanceof String text && word.matcher(text).find());
     }
 
     /// The new hardware, each object after those that it needs.
-    public List<PhysicalElement> installed() {
+    List<PhysicalElement> installed() {
         return installed;
     }
 
+    boolean isInstalled(ElementId id) {
+        return installed.stream().anyMatch(element -> element.id().equals(id));
+    }
+
+    /// The hardware that may be new, or only newly described.
+    List<PhysicalElement> unconfirmed() {
+        return unconfirmed;
+    }
+
+    /// Returns the id of the object that has the role of an earlier one in the later design.
+    public ElementId successor(ElementId id) {
+        return successors.getOrDefault(id, id);
+    }
+
+    /// Returns the id that an earlier object has in the later design.
+    ElementId laterId(ElementId id) {
+        return after.elements().contains(id) ? id : renamed.getOrDefault(id, id);
+    }
+
     /// The hardware that goes, each object before those that it needs.
-    public List<PhysicalElement> removed() {
+    List<PhysicalElement> removed() {
         return removed;
     }
 
@@ -82,11 +186,11 @@ public final class HardwareMatch {
 
     /// Returns the differences in how cluster objects are linked to hardware, apart from renames.
     public List<ObjectChange> links() {
-        return HardwareLinks.between(before, after, id -> renamed.getOrDefault(id, id));
+        return HardwareLinks.between(before, after, this::laterId);
     }
 
     /// Whether two values can describe the same thing: they differ only where one of them says nothing.
-    public boolean agree(Object earlier, Object later) {
+    boolean agree(Object earlier, Object later) {
         return agree(earlier, later, (old, now) -> renamed.getOrDefault(old, old).equals(now));
     }
 
@@ -113,7 +217,7 @@ public final class HardwareMatch {
         return earlier.size() == later.size() && left.isEmpty();
     }
 
-    private static boolean isUnstated(Object value) {
+    static boolean isUnstated(Object value) {
         return value.equals(Optional.empty()) || value.equals(List.of()) || value.equals(false);
     }
 
@@ -122,8 +226,8 @@ public final class HardwareMatch {
                 .filter(name -> !(record instanceof Element && IDENTITY.contains(name)) && !UNCOMPARED.contains(name)).toList();
     }
 
-    /// An object is renamed if a new one agrees with it, and has its users or its addresses.
-    private void findRenames(Class<? extends PhysicalElement> kind, Map<ElementId, List<Element>> earlierUsers,
+    /// The successor of an object has its users or its addresses. If it also agrees with the object, that is only renamed.
+    private void findSuccessors(Class<? extends PhysicalElement> kind, Map<ElementId, List<Element>> earlierUsers,
             Map<ElementId, List<Element>> laterUsers) {
         Map<Set<?>, List<PhysicalElement>> candidates = new HashMap<>();
         for (PhysicalElement now : unmatched(after, before, kind)) {
@@ -132,9 +236,11 @@ public final class HardwareMatch {
             }
         }
         for (PhysicalElement old : unmatched(before, after, kind)) {
-            Optional<PhysicalElement> same = marks(old, earlierUsers, id -> renamed.getOrDefault(id, id)).stream()
-                    .flatMap(mark -> candidates.getOrDefault(mark, List.of()).stream())
-                    .filter(now -> !renamed.containsKey(now.id()) && agree(old, now, this::mayBeSame)).findFirst();
+            List<PhysicalElement> heirs = marks(old, earlierUsers, this::laterId).stream()
+                    .flatMap(mark -> candidates.getOrDefault(mark, List.of()).stream()).filter(now -> !renamed.containsKey(now.id()))
+                    .toList();
+            Optional<PhysicalElement> same = heirs.stream().filter(now -> agree(old, now, this::mayBeSame)).findFirst();
+            same.or(() -> heirs.stream().findFirst()).ifPresent(heir -> successors.put(old.id(), heir.id()));
             if (same.isPresent()) {
                 renamed.put(old.id(), same.get().id());
                 renamed.put(same.get().id(), old.id());
@@ -167,9 +273,8 @@ public final class HardwareMatch {
 
     /// Returns the hardware that one design has and the other would have listed. A design without racks says nothing about any rack, and
     /// one with only the names of machines, as after an import, lists only those of the cluster.
-    private List<PhysicalElement> onlyIn(Topology own, Topology other, Map<ElementId, List<Element>> users) {
+    private List<PhysicalElement> onlyIn(Topology own, Topology other, Map<ElementId, List<Element>> users, Set<ElementId> described) {
         boolean hasOnlyNames = other.all(PhysicalElement.class).allMatch(ElementEntries::hasOnlyName);
-        Set<ElementId> described = described(own, other, users);
         List<PhysicalElement> found = new ArrayList<>();
         for (PhysicalElement element : unmatched(own, other)) {
             boolean isOfCluster = users.getOrDefault(element.id(), List.of()).stream().anyMatch(ClusterElement.class::isInstance);
@@ -181,27 +286,44 @@ public final class HardwareMatch {
         return found;
     }
 
-    /// Returns what a common object refers to where it has no value in the other design, and whatever that refers to.
-    private Set<ElementId> described(Topology own, Topology other, Map<ElementId, List<Element>> users) {
-        Deque<Element> described = new ArrayDeque<>();
+    /// Returns the objects that only one design has, and to which a common object refers where it has no value in the other design.
+    private List<PhysicalElement> gapFillers(Topology own, Topology other, Map<ElementId, List<Element>> users) {
+        List<PhysicalElement> fillers = new ArrayList<>();
         for (PhysicalElement element : unmatched(own, other)) {
             for (Element user : users.getOrDefault(element.id(), List.of())) {
-                // A volume without a mirror is simulated as the only copy, so a mirror is never a mere description.
-                Element stated = user instanceof SharedStorage storage ? storage.withoutMirrors() : user;
-                if (counterpart(user, other).filter(same -> fillsGap(same, stated, element.id())).isPresent()) {
-                    described.add(element);
+                if (counterpart(user, other).filter(same -> fillsGap(same, withoutOptions(user), element.id())).isPresent()) {
+                    fillers.add(element);
                     break;
                 }
             }
         }
-        Set<ElementId> existing = new HashSet<>();
-        while (!described.isEmpty()) {
-            Element element = described.remove();
-            if (existing.add(element.id())) {
-                ElementIds.within(element).forEach(id -> own.find(id).ifPresent(described::add));
+        return fillers;
+    }
+
+    /// Removes the references whose absence has a meaning. For example, a volume without a mirror is simulated as the only copy.
+    private static Element withoutOptions(Element element) {
+        return switch (element) {
+            case SharedStorage storage -> storage.withLuns(storage.luns().stream().map(HardwareMatch::withoutCopies).toList());
+            case Switch device -> new Switch(device.id(), device.name(), device.place(), List.of(), device.supplies());
+            default -> element;
+        };
+    }
+
+    private static Lun withoutCopies(Lun volume) {
+        return new Lun(volume.name(), volume.device(), volume.size(), volume.users());
+    }
+
+    /// Returns some objects that only one design has, and all such objects that they refer to.
+    private Set<ElementId> withReferences(List<PhysicalElement> objects, Topology own, Topology other) {
+        Deque<Element> queue = new ArrayDeque<>(objects);
+        Set<ElementId> found = new HashSet<>();
+        while (!queue.isEmpty()) {
+            Element element = queue.remove();
+            if (counterpart(element, other).isEmpty() && found.add(element.id())) {
+                ElementIds.within(element).forEach(id -> own.find(id).ifPresent(queue::add));
             }
         }
-        return existing;
+        return found;
     }
 
     /// Whether the full value refers to an object at a place where the sparse one says nothing.

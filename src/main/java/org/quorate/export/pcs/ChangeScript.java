@@ -23,7 +23,6 @@ import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.UncheckedHardware;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.pcs.command.Adapted;
@@ -37,7 +36,6 @@ import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
-import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
@@ -59,7 +57,6 @@ public final class ChangeScript {
 
     private final Design after;
     private final List<String> tasks;
-    private final List<String> uncheckedHardware;
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final Renames renames;
@@ -83,7 +80,7 @@ public final class ChangeScript {
     private final ScriptText text = new ScriptText();
     private final RunnerCall runner;
 
-    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept, boolean isOfCluster,
+    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
             ExportOptions options) {
         this.after = after;
         this.kept = kept;
@@ -94,9 +91,6 @@ public final class ChangeScript {
         removedNodes = RemovedNodes.between(before.topology(), after.topology());
         this.options = options;
         runner = new RunnerCall(text, options.runner());
-        tasks = TaskNotice.added(before.info(), after.info());
-        uncheckedHardware = isOfCluster ? UncheckedHardware.besideCluster(before.topology(), after.topology())
-                : UncheckedHardware.between(before.topology(), after.topology());
         version = Adapted.of(after, options.target()).version();
         Side old = side(withoutKept);
         Side now = side(after);
@@ -117,6 +111,7 @@ public final class ChangeScript {
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
         RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
         manualSteps = new ManualSteps(before, deployed, changes, corosync, () -> !parts.isEmpty(), remotes.all());
+        tasks = TaskNotice.added(before.info(), after.info(), manualSteps.all().stream().map(ManualStep::text).toList());
         withheld = withheld(withoutKept, remotes);
     }
 
@@ -149,29 +144,27 @@ public final class ChangeScript {
     /// @param changes what differs between the two
     /// @throws IllegalArgumentException if pcs has no such target
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
-        return of(before, after, changes, List.of(), false, options);
+        return of(before, after, changes, List.of(), options);
     }
 
     /// @param kept the settings of operators in `before` that the script leaves to the runner
-    /// @param isOfCluster whether `before` comes from a cluster's files, and has only borrowed the hardware of `after`
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
-            boolean isOfCluster, ExportOptions options) {
+            ExportOptions options) {
         return new ChangeScript(InitialDefaults.sharedWith(after, before), InitialDefaults.sharedWith(before, after), changes, kept,
-                isOfCluster, options).render();
+                options).render();
     }
 
     /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
-    public static List<LeftOut> manualSteps(Design before, Design after, List<ObjectChange> changes) {
+    public static List<ManualStep> manualSteps(Design before, Design after, List<ObjectChange> changes) {
         Adapted later = Adapted.of(after, Optional.empty());
         CorosyncChange corosync = new CorosyncChange(before, after, PcsPlanner.setup(exported(later, after).topology(), later.version()));
-        BooleanSupplier pushes = () -> !new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).parts.isEmpty();
-        return new ManualSteps(before, after, changes, corosync, pushes, remoteNodeSteps(before, after, Optional.empty()).all())
-                .asLeftOut();
+        BooleanSupplier pushes = () -> !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty();
+        return new ManualSteps(before, after, changes, corosync, pushes, remoteNodeSteps(before, after, Optional.empty()).all()).all();
     }
 
     /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
     public static Optional<String> order(Design before, Design after, List<ObjectChange> changes) {
-        return new ChangeScript(before, after, changes, List.of(), false, ExportOptions.DEFAULT).order.map(StopOrder::sentence);
+        return new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).order.map(StopOrder::sentence);
     }
 
     /// The earlier configuration after the script and its manual steps have stopped what must stop first; empty if nothing must.
@@ -278,7 +271,6 @@ public final class ChangeScript {
         text.paragraph(tasks);
         text.list("Goals (simulated):", options.goals());
         text.errorsAfterChange(options.findings());
-        text.list(UncheckedHardware.TITLE, uncheckedHardware);
     }
 
     private void usage(List<String> functions) {

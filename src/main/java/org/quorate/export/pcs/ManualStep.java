@@ -1,17 +1,27 @@
 package org.quorate.export.pcs;
 
+import java.util.List;
 import java.util.Optional;
+import org.quorate.export.change.HardwareChange;
 import org.quorate.model.ElementId;
 
 /// Work that belongs to a change and that the change script cannot do.
 ///
-/// @param text    an imperative
-/// @param element what it is about; empty: the cluster as a whole
-record ManualStep(Moment moment, String text, Optional<ElementId> element) {
+/// @param text     an imperative
+/// @param element  what it is about; empty: the cluster as a whole
+/// @param hardware empty unless it is work in the machine room
+public record ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware) {
 
     /// When a step is due, in relation to all functions of the script.
-    enum Moment {
+    public enum Moment {
         BEFORE, AFTER
+    }
+
+    /// @param action the start of the text, without the procedure and without a full stop
+    public record Hardware(String action, List<HardwareChange> changes) {}
+
+    ManualStep(Moment moment, String text, Optional<ElementId> element) {
+        this(moment, text, element, Optional.empty());
     }
 
     static ManualStep before(String text) {
@@ -23,6 +33,11 @@ record ManualStep(Moment moment, String text, Optional<ElementId> element) {
     }
 
     ManualStep about(ElementId subject) {
-        return new ManualStep(moment, text, Optional.of(subject));
+        return new ManualStep(moment, text, Optional.of(subject), hardware);
+    }
+
+    /// Returns the text with its moment, for a list that does not show the script.
+    public String timedText() {
+        return (moment == Moment.BEFORE ? "Before the script: " : "After the script: ") + text;
     }
 }

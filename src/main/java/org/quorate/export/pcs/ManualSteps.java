@@ -51,9 +51,10 @@ final class ManualSteps {
         this.pushes = pushes;
         HardwareMatch match = new HardwareMatch(this.before.topology(), this.after.topology());
         AddressSteps addresses = new AddressSteps(this.before, this.after, match);
-        HardwareSteps hardware = new HardwareSteps(this.before, this.after, match, addresses);
+        HardwareSteps hardware = new HardwareSteps(this.before, this.after, match);
+        hardware.report(addresses);
         // Each group needs those before it, so removals take the opposite order.
-        List<List<ManualStep>> groups = List.of(hardware.objects(), hardware.changes(), addresses.all(), joiningNodes(), corosyncKey(),
+        List<List<ManualStep>> groups = List.of(hardware.all(), addresses.all(), joiningNodes(), corosyncKey(),
                 ofRemoteNodes, sbd(changes), corosyncConf(changes), FenceAddressSteps.between(this.before,
                         this.after, match));
         steps.addAll(at(Moment.BEFORE, groups.stream().flatMap(List::stream).toList()));
@@ -77,10 +78,13 @@ final class ManualSteps {
         }
     }
 
+    List<ManualStep> all() {
+        return List.copyOf(steps);
+    }
+
     /// The same list for the window, the terminal and the report.
     List<LeftOut> asLeftOut() {
-        return steps.stream().map(step -> new LeftOut(step.element().filter(this::isElement),
-                (step.moment() == Moment.BEFORE ? "Before the script: " : "After the script: ") + step.text())).toList();
+        return steps.stream().map(step -> new LeftOut(step.element().filter(this::isElement), step.timedText())).toList();
     }
 
     private boolean isElement(ElementId id) {

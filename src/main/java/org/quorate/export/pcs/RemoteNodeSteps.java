@@ -63,7 +63,7 @@ final class RemoteNodeSteps {
     }
 
     /// Whether a configuration has a resource, and lets it run.
-    private static boolean letsRun(Facts facts, String name) {
+    static boolean letsRun(Facts facts, String name) {
         return facts.resources().find(name)
                 .filter(resource -> !facts.resources().isDisabled(resource, facts.topology().cluster().resourceDefaults())).isPresent();
     }

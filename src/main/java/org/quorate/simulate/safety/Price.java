@@ -32,7 +32,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding, Optional<
     public String line() {
         return switch (kind) {
             case CONDITION -> "New condition: ";
-            case OUTDATED_SCENARIO -> "Manual work: ";
+            case OUTDATED_SCENARIO -> "Note: ";
             case SLOWER_RECOVERY -> "Slower afterwards: ";
             case SINGLE_SBD_DISK -> "New dependency: ";
             default -> "Unsafe: ";

@@ -18,6 +18,8 @@ import org.quorate.cli.GoalCases;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.cabling.CableRow;
 import org.quorate.compose.cabling.CablingSetup;
+import org.quorate.export.pcs.HardwareSteps;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -111,11 +113,13 @@ class AddSwitchTest {
 
     @Test
     void theNewSubnetIsAssumedAndBondingIsManualWork() throws IOException {
-        Candidate candidate = against(new AddSwitch(), draft(ALL), "sw-1").getFirst();
+        Design design = draft(ALL);
+        Candidate candidate = against(new AddSwitch(), design, "sw-1").getFirst();
 
         assertThat(candidate.edit().assumed()).extracting(Assumed::value).containsExactly("10.0.1.0/24");
-        assertThat(candidate.manualWork()).anyMatch(work -> work.startsWith("Bond the clients ports"))
-                .anyMatch(work -> work.contains("iscsi") && work.contains("multipath"));
+        assertThat(HardwareSteps.between(Facts.of(design.topology()), Facts.of(candidate.edit().apply(design).topology())))
+                .map(ManualStep::text).anyMatch(work -> work.startsWith("Bond the ports of") && work.contains(
+                        "multipath instead on iscsi"));
     }
 
     @Test

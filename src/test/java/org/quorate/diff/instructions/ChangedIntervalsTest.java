@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
+import org.quorate.advice.Advise;
 import org.quorate.model.Design;
+import org.quorate.rules.DesignCheck;
 
 class ChangedIntervalsTest {
 
@@ -17,7 +18,7 @@ class ChangedIntervalsTest {
     private static List<String> instructions(Designs before, Designs after) {
         Design old = before.design();
         Design now = after.design();
-        return Instructions.between(old, Facts.of(old.topology()), now, Facts.of(now.topology())).all();
+        return Instructions.brief(DesignCheck.of(Advise.CHECKER, old), DesignCheck.of(Advise.CHECKER, now)).headlines();
     }
 
     @Test

@@ -24,7 +24,6 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlanner;
-import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Cluster;
 import org.quorate.model.Components;
@@ -82,7 +81,7 @@ class CorosyncChangeTest {
     private static List<String> steps(String before, String after) throws UnusableFileException {
         Design old = design(before);
         Design now = design(after);
-        return ChangeScript.manualSteps(old, now, Differences.between(old, now)).stream().map(LeftOut::message).toList();
+        return ChangeScript.manualSteps(old, now, Differences.between(old, now)).stream().map(ManualStep::timedText).toList();
     }
 
     private static CorosyncChange change(String before, String after) throws UnusableFileException {

@@ -9,7 +9,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.UncheckedHardware;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -64,27 +63,24 @@ class ManualStepsTest {
     }
 
     @Test
-    void theHeaderListsTheHardwareThatOnlyTheLaterDesignDescribes() throws UnusableFileException {
-        assertThat(script(NAMES + CLUSTER, MIRRORED).text()).contains("""
-                # The script does not set up the following. Check that it is in place:
-                #   - san: volume data is mirrored to san-2
-                """, "#   - ash: lan cabled to sw1\n", "#   - birch and san-2: in rack-2\n", "#   - ash: power from pdu-a\n");
-        assertThat(script(DESIGN, DESIGN.replace(": rack-1", ": other")).text()).doesNotContain(UncheckedHardware.TITLE);
-        assertThat(script(DESIGN, MIRRORED).text()).doesNotContain(UncheckedHardware.TITLE);
+    void hardwareThatDoesNotChangeIsNotListed() throws UnusableFileException {
+        assertThat(steps(NAMES + CLUSTER, MIRRORED)).isEmpty();
+        assertThat(script(NAMES + CLUSTER, MIRRORED).text()).doesNotContain("rack-2", "pdu-a", "sw1");
     }
 
     @Test
-    void theFilesOfAClusterConfirmNeitherHardwareNorSbd() throws UnusableFileException {
-        Design design = DesignText.parse("design.yaml", "quorate: 4\n" + MIRRORED + "  sbd: {disks: [/dev/sdx]}\n").design();
+    void whatMayBeInPlaceAlreadyIsOneStep() throws UnusableFileException {
+        String withoutStorage = DESIGN.replace("  storage: [{name: san, luns: [{name: data, size: 100}]}]\n", "");
 
-        assertThat(ChangeScript.of(design, design, List.of(), List.of(), true, ExportOptions.DEFAULT).text())
-                .contains("#   - SBD: enabled and running on all cluster nodes\n#   - san: volume data is mirrored to san-2\n");
+        assertThat(steps(withoutStorage, DESIGN.replace("{name: sw2}", "{name: sw2, uplinks: [sw1]}"))).containsExactly(
+                BEFORE + "Unless already done: Add the array san. Link sw2 to sw1. Create the volume data on san.");
     }
 
     @Test
     void aNewMirrorOfAKnownArrayIsWork() throws UnusableFileException {
         List<String> work =
-                List.of(BEFORE + "Install and connect shared storage san-2.", BEFORE + "Mirror volume data of san to san-2.");
+                List.of(BEFORE + "Add the array san-2 in rack-2.", BEFORE
+                        + "Mirror the volume data of san to san-2. The copy must be synchronous and fail over automatically.");
 
         assertThat(steps(DESIGN, MIRRORED)).isEqualTo(work);
         assertThat(steps(DESIGN.replace(", luns: [{name: data, size: 100}]", ""), MIRRORED)).isEqualTo(work);
@@ -94,7 +90,7 @@ class ManualStepsTest {
     @Test
     void aRenameIsNoStep() throws UnusableFileException {
         String renamed = DESIGN;
-        for (String name : List.of("rack-1", "ash", "birch", "sw1", "pdu-a", "lan")) {
+        for (String name : List.of("rack-1", "ash", "birch", "pdu-a", "lan")) {
             assertThat(steps(DESIGN, DESIGN.replaceAll(": " + name + "\\b", ": other"))).as(name).isEmpty();
             renamed = renamed.replaceAll(": " + name + "\\b", ": new-" + name);
         }
@@ -104,8 +100,8 @@ class ManualStepsTest {
     @Test
     void aHostThatIsReplacedIsNoRename() throws UnusableFileException {
         assertThat(steps(DESIGN, DESIGN.replace(": birch", ": cedar").replace("place: rack-2", "place: rack-1"))).containsExactly(
-                BEFORE + "Install and connect host cedar.", BEFORE + "Change the hardware of node n2: machine from birch to cedar.",
-                AFTER + "Remove host birch.");
+                BEFORE + "Add the host cedar in rack-1.", BEFORE + "Change the hardware of node n2: machine from birch to cedar.",
+                AFTER + "Remove the host birch.");
     }
 
     @Test
@@ -113,7 +109,7 @@ class ManualStepsTest {
         String after = NAMES + "  virtualMachines: [{name: stock}]\n" + CLUSTER
                 + "    - {primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\", machine: stock}\n";
 
-        assertThat(steps(NAMES + CLUSTER, after)).containsExactly(BEFORE + "Create virtual machine stock.");
+        assertThat(steps(NAMES + CLUSTER, after)).containsExactly(BEFORE + "Add the VM stock.");
     }
 
     @Test
@@ -121,9 +117,10 @@ class ManualStepsTest {
         String second = DESIGN.replace("{name: pdu-b}", "{name: pdu-b}, {name: pdu-c}").replace("{source: pdu-a}",
                 "{source: pdu-a}, {source: pdu-c, outlet: 3}");
 
-        assertThat(steps(DESIGN, second)).containsExactly(BEFORE + "Install and connect PDU pdu-c.",
-                BEFORE + "Connect host ash to pdu-c outlet 3.");
-        assertThat(steps(second, DESIGN)).containsExactly(AFTER + "Disconnect host ash from pdu-c outlet 3.", AFTER + "Remove PDU pdu-c.");
+        assertThat(steps(DESIGN, second)).containsExactly(BEFORE + "Add the PDU pdu-c.",
+                BEFORE + "Connect a second power supply of ash to outlet 3 of pdu-c.");
+        assertThat(steps(second, DESIGN)).containsExactly(AFTER + "Disconnect a power supply of ash from outlet 3 of pdu-c.", AFTER
+                + "Remove the PDU pdu-c.");
     }
 
     @Test
@@ -131,8 +128,45 @@ class ManualStepsTest {
         String after = DESIGN.replace("place: rack-1", "place: rack-2").replace("through: sw1", "through: sw2")
                 .replace("source: pdu-a", "source: pdu-b").replace("4096", "8192");
 
-        assertThat(steps(DESIGN, after)).hasSize(4).allMatch(step -> step.contains("pcs cluster stop n1"))
-                .anyMatch(step -> step.contains("Move host ash from rack-1 to rack-2."));
+        assertThat(steps(DESIGN, after)).hasSize(2).allMatch(step -> step.contains("pcs cluster stop n1"))
+                .anyMatch(step -> step.contains("Move ash to rack-2, powered by pdu-b, connected to sw2."));
+    }
+
+    @Test
+    void alikeMovesAreOneStepWithTheCommandsForEachKindOfNode() throws UnusableFileException {
+        String placed = DESIGN.replace("{name: dune,", "{name: dune, place: rack-1,").replace("place: rack-2", "place: rack-1");
+
+        assertThat(steps(placed, placed.replace("place: rack-1", "place: rack-2"))).containsExactly(BEFORE
+                + "Move ash, birch and dune to rack-2, one at a time. "
+                + "For the remote node r1, run pcs resource disable r1 --wait first, and pcs resource enable r1 --wait afterwards. "
+                + "For the cluster nodes n1 and n2, run pcs cluster stop NAME first, and pcs cluster start NAME --wait afterwards.");
+    }
+
+    @Test
+    void theNodesInTheVmsOfAHostStopBeforeIt() throws UnusableFileException {
+        String virtual = DESIGN.replace("machine: birch", "machine: v2").replace("cluster:\n", """
+                  virtualMachines: [{name: v2, host: birch}, {name: wiki, host: birch}]
+                cluster:
+                """);
+
+        assertThat(steps(virtual, virtual.replace("birch, place: rack-2", "birch, place: rack-1"))).containsExactly(BEFORE
+                + "Move birch to rack-1. Run pcs cluster stop n2 first, and pcs cluster start n2 --wait afterwards. "
+                + "Shut down or migrate the VMs v2 and wiki before the work on the host.");
+    }
+
+    @Test
+    void aSwitchUnderAnotherIdMayBeANewOne() throws UnusableFileException {
+        assertThat(steps(DESIGN, DESIGN.replace("sw1", "other"))).singleElement().asString()
+                .startsWith(BEFORE + "Replace the switch sw1 with other, unless only its name changes.");
+        assertThat(steps(DESIGN, DESIGN.replace("{name: sw1}", "{id: sw1, name: other}"))).isEmpty();
+    }
+
+    @Test
+    void storageThatTheClusterStillUsesIsNotRemoved() throws UnusableFileException {
+        String spare = WITH_SBD.replace("storage: [", "storage: [{name: spare, luns: [{name: x, device: /dev/sdy}]}, ");
+
+        assertThat(steps(spare, WITH_SBD)).containsExactly(AFTER + "Remove the array spare.");
+        assertThat(steps(spare.replace("sdy", "sdx"), WITH_SBD)).isEmpty();
     }
 
     @Test
@@ -234,7 +268,8 @@ class ManualStepsTest {
         Design after = DesignText.parse("after.yaml", "quorate: 4\n" + later).design();
         List<ObjectChange> changes = Differences.between(before, after);
         ExportResult script = ChangeScript.of(before, after, changes, ExportOptions.DEFAULT);
-        assertThat(ChangeScript.manualSteps(before, after, changes)).as("the steps without the script").isEqualTo(script.leftOut());
+        assertThat(ChangeScript.manualSteps(before, after, changes)).as("the steps without the script").map(ManualStep::timedText)
+                .isEqualTo(script.leftOut().stream().map(LeftOut::message).toList());
         return script;
     }
 }

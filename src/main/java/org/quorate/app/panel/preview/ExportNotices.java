@@ -10,7 +10,6 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.NullMarked;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.diff.Hazard;
-import org.quorate.export.change.UncheckedHardware;
 import org.quorate.finding.LeftOut;
 import org.quorate.text.Count;
 
@@ -75,15 +74,12 @@ final class ExportNotices extends VBox {
         if (!exported.hazards().isEmpty()) {
             lines.add(listed("Risks during the change:", exported.hazards().stream().map(Hazard::what).toList()));
         }
-        if (!exported.unchecked().isEmpty()) {
-            lines.add(listed(UncheckedHardware.TITLE, exported.unchecked()));
-        }
         interruptions.setText(String.join(" ", exported.interruptions()));
         boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && exported.interruptions().isEmpty() && !request.lacksSelection()
                 && (request.baseline().isPresent() || !request.isChangeScript());
         lines.add(request.isChangeScript() ? changes(request, exported, leftOut) : contents(request, leftOut));
         showExtent(String.join("\n", lines), isComplete,
-                Stream.of(warnings, risks, exported.unchecked(), leftOut).flatMap(List::stream).toList());
+                Stream.of(warnings, risks, leftOut).flatMap(List::stream).toList());
         caution.setText(exported.caution().orElse(""));
     }
 
@@ -116,7 +112,7 @@ final class ExportNotices extends VBox {
         if (!manual.isEmpty()) {
             return "The script's header lists %s.".formatted(Count.of(manual.size(), "manual step"));
         }
-        return "The script applies all %schanges %s".formatted(exported.unchecked().isEmpty() ? "" : "other ", since);
+        return "The script applies all changes " + since;
     }
 
     /// Shows the first items, each on a line of its own.

@@ -11,7 +11,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.UncheckedHardware;
 import org.quorate.export.deployment.Deployment;
 import org.quorate.export.deployment.DeploymentExporter;
 import org.quorate.export.pcs.ChangeScript;
@@ -35,10 +34,9 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     /// @param shown   the same text with passwords hidden
     /// @param hazards the risks of a change script
     /// @param caution the exporter's advice on applying the text
-    /// @param unchecked the hardware that a change script takes for granted
     /// @param interruptions the services that a change script interrupts, as sentences
     record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
-            Optional<Deployment> deployment, List<String> unchecked, List<String> interruptions) {}
+            Optional<Deployment> deployment, List<String> interruptions) {}
 
     /// Says what a main export is and does; empty for the other formats.
     String explanation() {
@@ -70,7 +68,7 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     Exported export(Design design, ExportOptions header) {
         if (lacksSelection()) {
             ExportResult nothing = new ExportResult("", List.of(), List.of());
-            return new Exported(nothing, nothing, List.of(), Optional.empty(), Optional.empty(), List.of(), List.of());
+            return new Exported(nothing, nothing, List.of(), Optional.empty(), Optional.empty(), List.of());
         }
         ExportOptions targeted = target.map(header::withTarget).orElse(header);
         ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(part).withNeeds(design.topology());
@@ -82,12 +80,12 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         if (format.exporter() instanceof DeploymentExporter exporter) {
             Deployment deployment = exporter.deployment(design, options);
             return new Exported(deployment.overview(), withoutPasswords(deployment.overview(), design, options), List.of(),
-                    exporter.caution(options), Optional.of(deployment), List.of(), List.of());
+                    exporter.caution(options), Optional.of(deployment), List.of());
         }
         ExportOptions styled = style.map(chosen -> chosen.applyTo(options)).orElse(options);
         ExportResult whole = format.exporter().export(design, styled);
         Optional<String> caution = whole.text().isEmpty() ? Optional.empty() : format.exporter().caution(design, options);
-        return new Exported(whole, withoutPasswords(whole, design, styled), List.of(), caution, Optional.empty(), List.of(), List.of());
+        return new Exported(whole, withoutPasswords(whole, design, styled), List.of(), caution, Optional.empty(), List.of());
     }
 
     private ExportResult withoutPasswords(ExportResult whole, Design design, ExportOptions options) {
@@ -105,7 +103,7 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         Design hiddenAfter = OpenSecrets.hidden(after);
         boolean hasPasswords = !hiddenBefore.equals(before) || !hiddenAfter.equals(after);
         return new Exported(whole, hasPasswords ? changeScript(hiddenBefore, hiddenAfter, options) : whole,
-                hazards, Optional.empty(), Optional.empty(), UncheckedHardware.between(before.topology(), after.topology()),
+                hazards, Optional.empty(), Optional.empty(),
                 interruptions);
     }
 

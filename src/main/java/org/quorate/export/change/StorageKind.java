@@ -1,4 +1,4 @@
-package org.quorate.diff.instructions;
+package org.quorate.export.change;
 
 import java.util.List;
 import org.quorate.model.PlaceTree;
@@ -35,7 +35,7 @@ public enum StorageKind {
                 .flatMap(other -> other.luns().stream()).anyMatch(lun -> lun.mirrors().contains(storage.id()));
     }
 
-    String noun() {
+    public String noun() {
         return noun;
     }
 }

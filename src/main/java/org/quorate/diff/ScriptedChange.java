@@ -1,0 +1,88 @@
+package org.quorate.diff;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.analysis.Lazy;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.ExportResult;
+import org.quorate.export.InitialDefaults;
+import org.quorate.export.change.Differences;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.SbdValues;
+import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.ManualStep;
+import org.quorate.export.pcs.OperatorSetting;
+import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.model.Design;
+
+/// The differences between two designs, and the script and manual steps that apply them. It simulates nothing.
+public final class ScriptedChange {
+
+    private final Design before;
+    private final Design after;
+    private final List<OperatorSetting> kept;
+    private final UnaryOperator<Design> described;
+    private final Design deployed;
+    private final List<ObjectChange> changes;
+    private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
+
+    /// @param kept      the settings of operators that the script leaves in the cluster
+    /// @param described adds the user's own agents to a design
+    public ScriptedChange(Design earlier, Design later, List<OperatorSetting> kept, UnaryOperator<Design> described) {
+        before = SbdValues.withTieBreakerOf(later, earlier);
+        after = SbdValues.withTieBreakerOf(earlier, later);
+        this.kept = kept;
+        this.described = described;
+        Design withState = after.withTopology(
+                RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
+        deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept, withState));
+        changes = Differences.between(before, withState);
+    }
+
+    Design before() {
+        return before;
+    }
+
+    Design after() {
+        return after;
+    }
+
+    List<OperatorSetting> kept() {
+        return kept;
+    }
+
+    /// Returns the later design with what scripts keep of the earlier one: these settings, and the state that agents have written.
+    Design deployed() {
+        return deployed;
+    }
+
+    List<ObjectChange> changes() {
+        return changes;
+    }
+
+    List<ObjectChange> applied() {
+        return applied.get();
+    }
+
+    private List<ObjectChange> withoutKeptSettings() {
+        if (kept.isEmpty()) {
+            return changes;
+        }
+        Set<ObjectKey> listed = changes.stream().map(ObjectChange::key).collect(Collectors.toSet());
+        return Differences.between(before, deployed).stream().filter(change -> listed.contains(change.key())).toList();
+    }
+
+    ExportResult script(Design earlier, Design later, ExportOptions options) {
+        return ChangeScript.of(described.apply(earlier), described.apply(later), changes, kept, options);
+    }
+
+    /// Returns the work that the script leaves to the administrator, in order.
+    public List<ManualStep> manualSteps() {
+        return applied().isEmpty() ? List.of()
+                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), changes);
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.export.pcs;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.export.pcs.command.ShellQuoting;
+import org.quorate.model.ClusterElement;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
+import org.quorate.text.Count;
+import org.quorate.text.Ranges;
+
+/// Words what must happen around work that takes hardware off its power or its network. A node that fails unannounced is fenced.
+///
+/// Stopping a node moves its resources and guest nodes away first. Unlike standby, it also takes the node out of the membership.
+///
+/// @param facts those of the earlier design
+record SafeShutdown(Facts facts) {
+
+    /// The pcs commands that stop and start something, in the order in which the kinds must stop.
+    private enum Procedure {
+        MANAGED_VM("VM resource", "resource disable %s --wait", "resource enable %s --wait"),
+        REMOTE_NODE("remote node", "resource disable %s --wait", "resource enable %s --wait"),
+        CLUSTER_NODE("cluster node", "cluster stop %s", "cluster start %s --wait");
+
+        private final String noun;
+        private final String commands;
+
+        Procedure(String noun, String stop, String start) {
+            this.noun = noun;
+            commands = "pcs %s first, and pcs %s afterwards.".formatted(stop, start);
+        }
+
+        String commands(String arguments) {
+            return commands.replace("%s", arguments);
+        }
+    }
+
+    /// Returns sentences, each with a leading space, for objects that are worked on one at a time.
+    ///
+    /// @param isPoweredOff false if they only lose a network connection
+    String around(List<Element> objects, boolean isPoweredOff) {
+        Map<Procedure, List<String>> stops = new EnumMap<>(Procedure.class);
+        List<String> vms = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        for (Element object : objects) {
+            List<VirtualMachine> hosted = facts.topology().all(VirtualMachine.class)
+                    .filter(vm -> vm.host().equals(Optional.of(object.id())) && resource(vm.id()).isEmpty()).toList();
+            hosted.forEach(vm -> vms.add(vm.name()));
+            boolean isOfCluster = addStop(machine(object), stops);
+            for (VirtualMachine vm : hosted) {
+                isOfCluster |= addStop(vm.id(), stops);
+            }
+            if (!isOfCluster && !(object instanceof VirtualMachine)) {
+                others.add(object.name());
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        stops.forEach((procedure, names) -> text.append(objects.size() == 1 ? " Run " + procedure.commands(ShellQuoting.words(names))
+                : ofSeveral(procedure, names)));
+        if (isPoweredOff && !vms.isEmpty()) {
+            text.append(" Shut down or migrate the %s %s before the work on the host.".formatted(Count.form(vms.size(), "VM", "VMs"),
+                    Ranges.all(vms)));
+        }
+        if (!others.isEmpty()) {
+            text.append(" Unless the cluster survives a failure of %s, run %s".formatted(Ranges.all(others),
+                    Procedure.CLUSTER_NODE.commands("--all")));
+        }
+        return text.toString();
+    }
+
+    private static String ofSeveral(Procedure procedure, List<String> names) {
+        String argument = names.size() == 1 ? ShellQuoting.word(names.getFirst()) : "NAME";
+        return " For the %s %s, run %s".formatted(Count.form(names.size(), procedure.noun, procedure.noun + "s"), Ranges.all(names),
+                procedure.commands(argument));
+    }
+
+    /// A node stands for its machine, if the design has none.
+    private ElementId machine(Element object) {
+        return object instanceof ClusterElement ? facts.nodes().find(object.name()).map(Node::element).orElse(object.id()) : object.id();
+    }
+
+    /// Returns whether the cluster uses the machine. A disabled resource needs no stop, and must not be enabled.
+    private boolean addStop(ElementId machine, Map<Procedure, List<String>> stops) {
+        Optional<Node> node = facts.nodes().all().stream().filter(each -> each.kind() != Node.Kind.GUEST)
+                .filter(each -> each.element().equals(machine) || each.machine().equals(Optional.of(machine))).findFirst();
+        Optional<String> name = node.map(Node::name).or(() -> resource(machine).map(Primitive::name));
+        Procedure procedure = node.map(each -> each.isClusterNode() ? Procedure.CLUSTER_NODE : Procedure.REMOTE_NODE)
+                .orElse(Procedure.MANAGED_VM);
+        name.filter(each -> procedure == Procedure.CLUSTER_NODE || RemoteNodeSteps.letsRun(facts, each))
+                .ifPresent(each -> stops.computeIfAbsent(procedure, _ -> new ArrayList<>()).add(each));
+        return name.isPresent();
+    }
+
+    private Optional<Primitive> resource(ElementId vm) {
+        return facts.topology().all(Primitive.class).filter(each -> !each.isRemoteConnection() && each.machine().equals(Optional.of(vm)))
+                .findFirst();
+    }
+}

@@ -1,0 +1,85 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.ProofSize;
+import org.quorate.cli.GoalCases;
+import org.quorate.diff.Comparison;
+import org.quorate.export.change.HardwareChange;
+import org.quorate.export.change.HardwareChanges;
+import org.quorate.export.change.HardwareMatch;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Equipment;
+import org.quorate.model.OutsideTask;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.Ports;
+import org.quorate.model.Topology;
+
+/// Advice shows and saves the manual steps that `diff` prints after it was applied, and these name all hardware that it changes.
+class AdviceStepsLawTest {
+
+    private static final Path DRAFTS = Path.of("src/test/resources/cases/drafts");
+
+    @Test
+    void holdsForSomeDrafts() throws IOException {
+        for (String name : List.of("all-on-one-switch", "one-feed", "remote-racks-need-sbd-disk", "guests-on-one-local-disk")) {
+            assertLaw(name, GoalCases.parsed(Files.readString(DRAFTS.resolve(name + ".yaml"))));
+        }
+        String sample = Files.readString(Path.of("samples/three-nodes-by-hand.yaml"));
+        assertLaw("sample", GoalCases.parsed(sample.replace("power, rack]", "power, rack, storage]")));
+    }
+
+    @Test
+    @Tag("full")
+    void holdsForAllDrafts() throws IOException, UnusableFileException {
+        try (Stream<Path> files = Files.list(DRAFTS)) {
+            for (Path file : files.sorted().toList()) {
+                assertLaw(file.toString(), GoalCases.parsed(Files.readString(file)));
+            }
+        }
+        for (int seed = 0; seed < ProofSize.CURRENT.of(20); seed++) {
+            assertLaw("seed " + seed, FirstDraft.of(seed).design());
+        }
+    }
+
+    private static void assertLaw(String name, Design design) {
+        Plan plan = Advise.goals(design);
+        Design applied = plan.edit().map(edit -> edit.apply(design)).orElse(design);
+        List<String> printed = Comparison.of(design, applied, Optional.empty(), Advise.CHECKER).manualSteps().stream()
+                .map(step -> step.replaceFirst("(Before|After) the script: ", "")).toList();
+
+        assertThat(applied.info().listedTasks()).as(name).map(OutsideTask::text).filteredOn(printed::contains).isEqualTo(printed);
+        List<String> shown = new ArrayList<>();
+        for (PlanStep step : plan.steps()) {
+            List<String> own = step.lines().stream().map(line -> line.text().replace(FinalEdit.UNSAFE_MARK, ""))
+                    .filter(text -> text.startsWith("Manual work") || printed.contains(text))
+                    .map(text -> text.replaceFirst("^Manual work( afterwards)?: ", "")).toList();
+            assertThat(own).as(name).isEqualTo(printed.stream().filter(own::contains).toList());
+            shown.addAll(own);
+        }
+        assertThat(shown).as(name).containsExactlyInAnyOrderElementsOf(printed);
+        assertThat(unexplained(design.topology(), applied.topology())).as("%s: hardware without a step", name).isEmpty();
+    }
+
+    /// Returns the new objects, and those with new places, cords or ports, that no change is about.
+    private static List<String> unexplained(Topology before, Topology after) {
+        List<Element> explained = HardwareChanges.of(new HardwareMatch(before, after)).stream().map(HardwareChange::object).toList();
+        Function<Element, List<?>> outline = element -> List.of(PlaceTree.place(element), Ports.of(element).size(),
+                element instanceof Equipment equipment ? equipment.supplies() : List.of());
+        return after.all(PhysicalElement.class).filter(now -> !before.find(now.id()).map(outline).equals(Optional.of(outline.apply(now))))
+                .filter(now -> !explained.contains(now)).map(Element::name).toList();
+    }
+}
