@@ -24,6 +24,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.OutputFiles;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Place;
+import org.quorate.export.change.RemovedNodes;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
@@ -181,8 +182,10 @@ final class DesignFiles {
         List<NamedText> old = texts(before);
         List<NamedText> now = texts(after);
         List<Design> both = comparable(before, after, old, now);
-        return new Pair(both.getFirst(), both.getLast(), Importer.status(old),
-                DesignText.looksLikeDesign(now.getFirst().text()) ? after : before, !DesignText.looksLikeDesign(old.getFirst().text()));
+        boolean nowIsDesign = DesignText.looksLikeDesign(now.getFirst().text());
+        Optional<XmlElement> status = Importer.status(old);
+        Design earlier = status.filter(_ -> nowIsDesign).map(cib -> RemovedNodes.withEntriesFrom(cib, both.getFirst())).orElse(both.getFirst());
+        return new Pair(earlier, both.getLast(), status, nowIsDesign ? after : before, !DesignText.looksLikeDesign(old.getFirst().text()));
     }
 
     /// @param status how the cluster of the first stands, if its files say so

@@ -78,6 +78,7 @@ To finish, $TO_FINISH."
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 push() {
+    forget_departed_before_push
     if [[ -z $OFFLINE ]]; then must helper stages before.xml new.xml; fi
     keep_former
     if [[ -e stage-held.xml ]]; then hold_attributes; fi

@@ -115,6 +115,7 @@ build_from_backup() {
 
 # Fills in the secrets, keeps what the cluster and its operators have set, and verifies the result.
 complete_copy() {
+    if is_live; then read_corosync_conf; fi
     must helper finish before.xml new.xml "$SALT"
     mv output notes
     if is_live && grep -Eq 'name="(stonith|fencing)-watchdog-timeout" value="[^0]' new.xml && ! sbd_runs; then

@@ -111,6 +111,7 @@ run_function() {
     printf '%s\n' "${HIDDEN[@]}" >hidden
     printf '%s\0' "${RENAMED[@]}" >renamed
     printf '%s\0' "${ENDED[@]}" >ended
+    printf '%s\0' "${REMOVED_NODES[@]}" >removed-nodes
     require_secrets_for "$1"
     case $1 in
         build | push | verify | back) "$1_change" "${@:2}" ;;

@@ -8,6 +8,7 @@ import xml.etree.ElementTree as ET
 
 import cib
 import history
+import leftovers
 import masking
 import operators
 import retirement
@@ -25,6 +26,7 @@ def finish(old_file, new_file, salt):
     old, new = root.find("configuration"), built.find("configuration")
     schemas = [each.get("validate-with", "") for each in (root, built)]
     root.set("validate-with", max(schemas, key=cib.schema_version))
+    leftovers.remove_entries(root, new)
     root[list(root).index(old)] = new
     fill_in_secrets(new, old, salt)
     keep_run_time_properties(new, old)

@@ -40,9 +40,9 @@ def section_label(parents, name, values):
     return label + " " + values.pop("linknumber", "0") if name == "interface" else label
 
 
-def read_conf(path):
-    """Returns the options by their path, such as {"totem token": "3000"}."""
-    options, open_sections = {}, []
+def read_sections(path):
+    """Yields the label and the values of each section."""
+    open_sections = []
     with open(path, encoding="utf-8", errors="replace") as file:
         lines = [line.strip() for line in file]
     for line in lines:
@@ -50,12 +50,20 @@ def read_conf(path):
             open_sections.append((line[:-1].strip(), {}))
         elif line == "}" and open_sections:
             name, values = open_sections.pop()
-            label = section_label([parent for parent, _ in open_sections], name, values)
-            options.update((f"{label} {key}", value) for key, value in values.items())
+            yield section_label([parent for parent, _ in open_sections], name, values), values
         elif ":" in line and open_sections and not line.startswith("#"):
             key, value = line.split(":", 1)
             _, values = open_sections[-1]
             values[key.strip()] = value.strip()
+
+
+def read_nodes(path):
+    return [values for label, values in read_sections(path) if label.startswith("node ")]
+
+
+def read_conf(path):
+    """Returns the options by their path, such as {"totem token": "3000"}."""
+    options = {f"{label} {key}": value for label, values in read_sections(path) for key, value in values.items()}
     if options.get("quorum two_node") == "0":
         del options["quorum two_node"]
     return {key: value for key, value in options.items() if not IGNORED.match(key)}

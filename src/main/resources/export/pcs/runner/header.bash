@@ -1,6 +1,7 @@
 # ----------------------------------------------------------------------------------------------------------------------
 # Quorate's runner for guarded pcs scripts and change scripts. It is the same for every design and every target.
-# Start reading at main. Only form_cluster, join_nodes, prepare_for_joining and push change hosts or the cluster.
+# Start reading at main. Only form_cluster, join_nodes, prepare_for_joining, push, vacate and forget_cluster_nodes
+# change hosts or the cluster.
 # It needs bash 4.4, and Python 3.6 with its standard library.
 #
 # The script of a design defines:

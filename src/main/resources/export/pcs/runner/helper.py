@@ -5,8 +5,10 @@ import sys
 import agents
 import completion
 import corosync
+import departure
 import hosts
 import joining
+import leftovers
 import membership
 import plan
 import prediction
@@ -58,7 +60,11 @@ COMMANDS = {
     "other-watchdogs": watchdog.show_others,
     "rehearse": membership.require_accepted,
     "qnetd": membership.require_qnetd,
-    "empty-nodes": membership.require_empty,
+    "vacatable": departure.require_vacatable,
+    "empty-nodes": departure.require_empty,
+    "unlisted": departure.require_unlisted,
+    "gone": departure.require_gone,
+    "departed-nodes": leftovers.show_cluster_nodes,
     "corosync": corosync.show_differences,
     "inactive": status.require_inactive,
     "managed": status.require_managed,

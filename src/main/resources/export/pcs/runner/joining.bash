@@ -111,6 +111,7 @@ check_new_nodes() {
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 join_nodes() {
     local name
+    forget_departed_before_push
     must helper joining before.xml new.xml joining.xml "${JOINING[@]}"
     require_connections joining.xml
     keep_former

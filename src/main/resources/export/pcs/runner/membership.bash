@@ -37,12 +37,16 @@ require_qnetd() {
     show helper qnetd "$@"
 }
 
+read_corosync_conf() {
+    must pcs cluster corosync
+    mv output present.conf
+}
+
 # rehearse FUNCTION running|stopped: stops if pcs would refuse a command of the function in a cluster in that state.
 # pcs itself tries the commands that it can run on a copy of corosync.conf.
 # shellcheck disable=SC2317  # the function calls the inner one
 rehearse() {
-    must pcs cluster corosync
-    mv output present.conf
+    read_corosync_conf
     cp present.conf rehearsed.conf
     (
         pcs() {
@@ -56,12 +60,6 @@ rehearse() {
         "$1"
     )
     show helper rehearse commands present.conf before.xml "$2"
-}
-
-# require_empty NODE...: waits until the resources have left nodes in standby.
-require_empty() {
-    wait_until_stable 'the nodes to be removed are in standby.'
-    must helper empty-nodes state.xml "$@"
 }
 
 # Succeeds if an operator has put the cluster into maintenance mode. Stops if that is unknown.
@@ -84,6 +82,7 @@ prepare_for_joining() {
     must helper start-change before.xml new.xml
     run_commands for_joining
     complete_copy
+    forget_departed_before_push
     CHANGED='Stopped while the fencing of the new nodes was being configured. Run join again.'
     push_stage new.xml
     wait_until_stable 'the fencing of the new nodes is configured.'

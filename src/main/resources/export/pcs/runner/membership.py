@@ -3,7 +3,6 @@
 Source: pcs 0.11.5, lib/commands/cluster.py and quorum.py, lib/corosync/config_validators.py, lib/sbd.py
 """
 import socket
-import xml.etree.ElementTree as ElementTree
 
 import cib
 import corosync
@@ -110,8 +109,6 @@ class Rehearsal:
         for name in names:
             if self.nodes and self.nodes.pop(name, None) is None:
                 yield f"{name} is not a cluster node. {START_AGAIN}"
-        if self.has_property("maintenance-mode"):
-            yield "The cluster is in maintenance mode, so resources would keep running on a removed node. End it."
         yield from self.tie_breaker_problems()
 
     def add_device(self, *_):
@@ -165,13 +162,3 @@ def require_qnetd(host, port):
             yield f"qnetd does not answer on port {port}. Start corosync-qnetd there, and open the port."
 
     return hosts.verdict(ask(host, check), TITLE)
-
-
-def require_empty(status_file, *names):
-    active = {
-        f"{resource.get('id')} is still active on {node.get('name')}. Move or stop it."
-        for resource in ElementTree.parse(status_file).iter("resource")
-        for node in resource.findall("node")
-        if node.get("name") in names
-    }
-    return hosts.verdict(sorted(active), TITLE)

@@ -29,6 +29,7 @@ find_leaving() {
     must helper removed before.xml new.xml
     LEAVING=$(<output)
     find_retired
+    find_departed
     capture helper managed state-before.xml "$LEAVING ${RETIRED[*]}" ||
         stop "The cluster cannot stop these resources for removal, because they are unmanaged: $(<output). \
 Manage them again, or end maintenance mode."

@@ -6,6 +6,7 @@ import cib
 import constraints
 import history
 import joining
+import leftovers
 import renames
 import runtime
 from masking import is_secret, is_secret_of_alert, printable
@@ -72,6 +73,8 @@ class Plan:
         for name in set(joining.nodes_in(old)) & set(joining.nodes_in(new)):
             for objects in (self.old, self.new):
                 objects.setdefault("node " + name, {"type": "remote"})
+        for name in leftovers.read_remote_nodes(old_file, new_file):
+            self.old.setdefault("node " + name, {"type": "remote"})
         self.old_constraints, self.new_constraints = read_constraints(old_file), read_constraints(new_file)
         self.old_ids = cib.ids_in(cib.read_configuration(old_file))
         self.kinds = {sign: collections.Counter() for sign in VERBS}

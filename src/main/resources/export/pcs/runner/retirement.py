@@ -1,6 +1,7 @@
 """Finds the remote and guest nodes that a change removes. Pacemaker would keep showing them as offline."""
 import cib
 import joining
+import leftovers
 import renames
 from masking import printable
 
@@ -27,8 +28,8 @@ def replaced_guests(old, new):
 def show_unused_daemons(old_file, new_file):
     old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
     successors = renames.successors(old, new)
-    for name in retired_nodes(old, new):
-        if name not in successors:
+    for name in retired_nodes(old, new) + leftovers.read_remote_nodes(old_file, new_file):
+        if name not in successors and not leftovers.is_bundle_node(name, old):
             print(
                 f"{printable(name)} is removed. Unless its machine is still a node, "
                 "stop and disable pacemaker_remote there, and delete /etc/pacemaker/authkey."
@@ -36,7 +37,8 @@ def show_unused_daemons(old_file, new_file):
 
 
 def show_retired(old_file, new_file):
-    for name in retired_nodes(cib.read_configuration(old_file), cib.read_configuration(new_file)):
+    old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
+    for name in retired_nodes(old, new) + leftovers.read_remote_nodes(old_file, new_file):
         print(name)
 
 

@@ -22,12 +22,14 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
 
 /// What differs in meaning between two designs of one cluster, object by object. Objects of the machine room are matched by id, those of
 /// the cluster by kind and name.
 public final class Differences {
+    private static final Map<ValueKey, String> EMPTY_REMOTE_ENTRY = Map.of(ValueKey.of("type"), "remote");
 
     private final List<ObjectChange> found = new ArrayList<>();
 
@@ -62,8 +64,22 @@ public final class Differences {
             old.remove(one);
             now.remove(other);
         });
+        addLeftoverEntries(old, before.topology(), after.topology());
         differences.add(Part.CIB, old, now);
         return List.copyOf(differences.found);
+    }
+
+    /// The empty entry of a remote or guest node counts only if its connection is already gone.
+    private static void addLeftoverEntries(Map<ObjectKey, Thing> old, Topology before, Topology after) {
+        List<RemoteNodeEntry> entries = before.all(RemoteNodeEntry.class)
+                .filter(entry -> after.named(RemoteNodeEntry.class, entry.name()).isEmpty()).toList();
+        List<String> leftovers = entries.isEmpty() ? List.of() : RemovedNodes.between(before, after).leftovers();
+        for (RemoteNodeEntry entry : entries) {
+            if (leftovers.contains(entry.name())) {
+                ObjectKey key = Type.OTHER.key("node " + entry.name());
+                old.putIfAbsent(key, new Thing(key, Optional.of(entry.id()), EMPTY_REMOTE_ENTRY));
+            }
+        }
     }
 
     /// Whether it is about SBD's own settings, which stand neither in the CIB nor in corosync.conf.
@@ -148,7 +164,7 @@ public final class Differences {
         }));
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
         ConfigurationValues.of(outline.configuration()).forEach((key, values) -> {
-            if (!values.equals(Map.of(ValueKey.of("type"), "remote")) && !(values.isEmpty() && key.name().isEmpty())) {
+            if (!values.equals(EMPTY_REMOTE_ENTRY) && !(values.isEmpty() && key.name().isEmpty())) {
                 things.put(key, new Thing(key, elements.getOrDefault(key, Optional.empty()), values));
             }
         });

@@ -23,6 +23,7 @@ import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.RemovedNodes;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.pcs.command.Adapted;
@@ -54,6 +55,7 @@ public final class ChangeScript {
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config",
             VERIFY, "last, after all manual steps: waits for a stable cluster; exits with 1 if a service is unexpectedly down");
     private static final String BACK = "back";
+    private static final List<Part> ONLY_LEFTOVERS = List.of(new Part("", "The runner deletes what is left of REMOVED_NODES", List.of()));
 
     private final Design after;
     private final List<String> tasks;
@@ -100,7 +102,8 @@ public final class ChangeScript {
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of()
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
-        parts = parts(meanwhile, now, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options.target())));
+        List<Part> edits = parts(meanwhile, now, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options.target())));
+        parts = edits.isEmpty() && !removedNodes.leftovers().isEmpty() ? ONLY_LEFTOVERS : edits;
         order = parts.isEmpty() ? Optional.empty() : corosync.order(changes);
         stages = new AttributeStages(Facts.of(before.topology()), Facts.of(deployed.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
@@ -246,6 +249,7 @@ public final class ChangeScript {
             text.function("configuration", () -> {
                 join.ifPresent(nodes -> nodes.catchUp(text));
                 text.parts(parts, spelling, INDENTATION);
+                text.inside(parts.equals(ONLY_LEFTOVERS) ? List.of("true") : List.of());
             });
         }
         runner.end();

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -77,13 +76,17 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     void write() {
         if (!change.commandsOf(LIVE).isEmpty()) {
             begin(LIVE);
-            ifStopped("Not finished. The commands before the failed one have taken effect.");
+            vacate(LIVE);
+            ifStopped("Not finished. The commands before the last one have taken effect, and the last one may have in part. "
+                    + "To finish, create the script again from the cluster's files.");
             text.inside(List.of(commandsOf(LIVE)));
             text.line("}");
         }
         if (!change.commandsOf(STOPPED).isEmpty()) {
             begin(STOPPED);
-            whileStopped(STOPPED, leavingWhileStopped());
+            vacate(STOPPED);
+            text.inside(List.of("forget_departed_before_outage"));
+            whileStopped(STOPPED);
             text.line("}");
         }
     }
@@ -106,7 +109,11 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         if (isForced) {
             text.line(INDENTATION + "# " + WHY_FORCED);
         }
-        text.inside(spelling.command("pcs", command.words(), isForced ? List.of("--force") : List.of()));
+        List<String> lines = new ArrayList<>(spelling.command("pcs", command.words(), isForced ? List.of("--force") : List.of()));
+        if (command.live() && !leaving(command).isEmpty()) {
+            lines.add(lines.removeLast() + " || resume_removal " + ShellQuoting.words(leaving(command)));
+        }
+        text.inside(lines);
     }
 
     /// @param needsQnetd whether pcs fetches certificates from the qnetd host
@@ -120,9 +127,16 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         }
     }
 
-    private List<String> leavingWhileStopped() {
-        return change.commandsOf(STOPPED).stream().filter(command -> command.calls("cluster", "node", "remove"))
-                .flatMap(command -> command.words().stream().skip(3)).toList();
+    /// Moves the resources off the nodes that a function removes. Otherwise they could later run twice.
+    private void vacate(String function) {
+        List<String> nodes = change.commandsOf(function).stream().flatMap(command -> leaving(command).stream()).toList();
+        if (!nodes.isEmpty()) {
+            text.inside(List.of("vacate " + ShellQuoting.words(nodes)));
+        }
+    }
+
+    private static List<String> leaving(Command command) {
+        return command.calls("cluster", "node", "remove") ? command.words().subList(3, command.words().size()) : List.of();
     }
 
     void ifStopped(String message) {
@@ -130,16 +144,9 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     }
 
     /// Runs the commands of a function in a stopped cluster. Maintenance mode keeps the resources running.
-    ///
-    /// @param leaving the nodes that the commands remove. Their resources move first, or they would later run twice.
-    void whileStopped(String function, List<String> leaving) {
+    void whileStopped(String function) {
         String endMaintenance = "pcs property set maintenance-mode=";
         String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();
-        if (!leaving.isEmpty()) {
-            ifStopped("Not finished. The nodes to be removed may be in standby. corosync.conf is unchanged.");
-            text.inside(spelling.command("pcs", Stream.concat(Stream.of("node", "standby"), leaving.stream()).toList(), List.of()));
-            text.inside(spelling.command("require_empty", leaving));
-        }
         ifStopped(restart + (change.staysInMaintenance() ? "" : "; " + endMaintenance));
         if (!change.staysInMaintenance()) {
             text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");

@@ -46,7 +46,7 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
         corosync.checks(JOIN, true, change.joinsStopped());
         text.line(INDENTATION + "prepare_for_joining");
         if (change.joinsStopped()) {
-            corosync.whileStopped(JOIN, List.of());
+            corosync.whileStopped(JOIN);
         } else {
             corosync.ifStopped("Stopped while nodes were joining. Add the missing ones with the pcs commands of join_commands.");
             text.line(INDENTATION + CorosyncText.commandsOf(JOIN));

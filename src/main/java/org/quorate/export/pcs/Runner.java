@@ -17,12 +17,13 @@ public final class Runner {
     private static final List<String> BASH_FILES = List.of(FOLDER + "header.bash", FOLDER + "output.bash", FOLDER + "options.bash",
             FOLDER + "preconditions.bash", FOLDER + "build.bash", FOLDER + "plan.bash", FOLDER + "forming.bash", FOLDER + "joining.bash",
             "checks/remote-port.bash", "checks/remote-firewall.bash", FOLDER + "watchdog.bash", FOLDER + "apply.bash",
-            FOLDER + "retirement.bash", FOLDER + "membership.bash", FOLDER + "verification.bash", FOLDER + "change.bash");
+            FOLDER + "retirement.bash", FOLDER + "membership.bash", FOLDER + "departure.bash", FOLDER + "verification.bash", FOLDER
+                    + "change.bash");
 
     private static final List<String> PYTHON_FILES = List.of("helper.py", "cib.py", "workcopy.py", "completion.py", "objects.py", "plan.py",
             "constraints.py", "masking.py", "agents.py", "prediction.py", "removal.py", "joining.py", "corosync.py", "status.py",
             "runtime.py", "pcsd.py", "hosts.py", "membership.py", "sbd.py", "reliance.py", "watchdog.py", "history.py", "attributes.py",
-            "stages.py", "waiting.py", "retirement.py", "operators.py", "renames.py");
+            "stages.py", "waiting.py", "retirement.py", "operators.py", "renames.py", "departure.py", "leftovers.py");
 
     private static final List<String> PYTHON_FILES_AND_DATA =
             Stream.concat(PYTHON_FILES.stream().map(FOLDER::concat),
