@@ -110,7 +110,7 @@ class MembershipChecksTest {
         ClusterOnAFile cluster = cluster("3", "2");
 
         assertRefused(cluster.run("crm_attribute -n have-watchdog -v true; bash change.bash corosync"), "auto_tie_breaker for 2 nodes");
-        assertThat(cluster.run("echo SBD_DEVICE=/dev/sdb >sbd; bash change.bash corosync").exit()).isZero();
+        assertThat(cluster.run("started oak1 oak2 oak3; echo SBD_DEVICE=/dev/sdb >sbd; bash change.bash corosync").exit()).isZero();
     }
 
     @Test
