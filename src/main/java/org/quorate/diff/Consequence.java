@@ -17,7 +17,7 @@ import org.quorate.model.ElementId;
 /// @param wasUnfenced whether it tells of a failure after which a node of the earlier design cannot be fenced
 /// @param pattern  equal for consequences of failures or fencing that differ only in names
 /// @param earlierFinding the finding of the earlier design that it concerns
-/// @param isUnchecked whether a problem of the earlier design is unknown in the later one, which omits a fact
+/// @param isUnchecked whether a problem of the earlier design is unknown in the later one, which omits a fact or asks for less
 public record Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects,
         boolean wasUnfenced, Optional<FindingId> earlierFinding, String pattern, boolean isUnchecked) {
 
@@ -25,6 +25,9 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
     static final String OF_PAIRS = "pairs ";
     /// the same for a single failure; the name of the part follows
     static final String OF_SINGLE = "failure ";
+
+    static final String OMITS_DATA = "unknown, because the new design omits data";
+    static final String ASKS_FOR_LESS = "not confirmed, because the new design lowers a goal or intention";
 
     public Consequence {
         subjects = List.copyOf(subjects);
@@ -49,10 +52,15 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
         return !isGain() && !isUnchecked;
     }
 
-    /// Returns what takes the place of a gain that comes from an omitted fact.
-    Consequence unchecked() {
-        return new Consequence(key, topic, Optional.of(Severity.INFO), before, "unknown, because the new design omits data", subjects,
+    /// Returns what takes the place of a gain that is only apparent.
+    Consequence unchecked(String reason) {
+        return new Consequence(key, topic, Optional.of(Severity.INFO), before, reason, subjects,
                 wasUnfenced, earlierFinding, pattern, true);
+    }
+
+    /// Whether a consequence of a variant of the later design is the same, and of the same extent.
+    boolean isSameClaim(Consequence other) {
+        return key.equals(other.key) && isGain() == other.isGain() && pattern.equals(other.pattern);
     }
 
     Consequence withBefore(String text) {

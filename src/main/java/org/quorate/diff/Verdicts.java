@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
@@ -46,13 +48,15 @@ final class Verdicts {
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final DesignCheck check;
     private final Rules rules;
+    private final UnaryOperator<ElementId> successor;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
     private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
     }
 
-    private Verdicts(Design design, Facts facts, Checker checker, Scope scope) {
+    private Verdicts(Design design, Facts facts, Checker checker, Scope scope, UnaryOperator<ElementId> successor) {
         this.facts = facts;
+        this.successor = successor;
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
         NodeFenceability.ofAll(facts).stream().filter(NodeFenceability::isImpossible).forEach(this::unfenced);
@@ -76,18 +80,23 @@ final class Verdicts {
     }
 
     /// Findings of one rule about the same objects count as one, so that a change of their case is neither a gain nor a loss.
-    private static String key(Finding finding) {
+    private String key(Finding finding) {
         FindingId id = finding.id();
         List<?> setting = List.of(id.caseId(), id.option().map(OptionHistory::commonName), id.value(), id.substitute());
-        return id.rule() + " " + (id.subjects().isEmpty() ? setting : id.subjects());
+        return id.rule() + " " + (id.subjects().isEmpty() ? setting : successors(id.subjects()));
     }
 
-    private static Stream<String> points(String rule, List<ElementId> subjects) {
-        return subjects.stream().map(subject -> rule + " " + subject);
+    private List<ElementId> successors(List<ElementId> subjects) {
+        return subjects.stream().map(successor).sorted(Comparator.comparing(ElementId::value)).toList();
     }
 
-    static Verdicts of(Design design, Facts facts, Checker checker, Scope scope) {
-        return new Verdicts(design, facts, checker, scope);
+    private Stream<String> points(String rule, List<ElementId> subjects) {
+        return successors(subjects).stream().map(subject -> rule + " " + subject);
+    }
+
+    /// @param successor gives the same id to hardware and to what replaces it, so that a finding about both is one finding
+    static Verdicts of(Design design, Facts facts, Checker checker, Scope scope, UnaryOperator<ElementId> successor) {
+        return new Verdicts(design, facts, checker, scope, successor);
     }
 
     Facts facts() {
@@ -115,7 +124,7 @@ final class Verdicts {
     static List<Consequence> between(Verdicts before, Verdicts after, Scope scope) {
         Set<String> keys = new LinkedHashSet<>(after.all.keySet());
         keys.addAll(before.all.keySet());
-        List<Finding> fresh = after.findings.values().stream().filter(finding -> !before.findings.containsKey(key(finding))).toList();
+        List<Finding> fresh = after.findings.values().stream().filter(finding -> !before.findings.containsKey(after.key(finding))).toList();
         before.findings.forEach((key, finding) -> {
             if (!after.findings.containsKey(key) && after.rules.isSuppressed(finding, fresh)) {
                 keys.remove(key);
@@ -136,7 +145,7 @@ final class Verdicts {
                 loosened(after, before, false), newRemoteWatchdogs(before.facts, after.facts),
                 KdumpWaits.between(before.facts, after.facts),
                 scope.paths() ? SecondPaths.between(before.facts, after.facts) : Stream.<Consequence>empty()).flatMap(each -> each)
-                .sorted(java.util.Comparator.comparingInt(Consequence::rank)).toList();
+                .sorted(Comparator.comparingInt(Consequence::rank)).toList();
     }
 
     private static Stream<Consequence> newRemoteWatchdogs(Facts before, Facts after) {
@@ -193,7 +202,7 @@ final class Verdicts {
                 Optional.ofNullable(before.findings.get(key)).map(Finding::id), node == null ? key : "fencing");
         boolean isSkipped = now == null && after.check.ofRules().unjudged().stream()
                 .anyMatch(skip -> skip.rule().equals(said.topic()) && !before.check.ofRules().unjudged().contains(skip));
-        return Optional.of(isSkipped ? consequence.unchecked() : consequence);
+        return Optional.of(isSkipped ? consequence.unchecked(Consequence.OMITS_DATA) : consequence);
     }
 
     /// Of a finding that is gone, the objects of which its rule still speaks.

@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Finds references to elements.
@@ -20,6 +21,18 @@ public final class ElementIds {
             case Record record -> Arrays.stream(record.getClass().getRecordComponents())
                     .flatMap(component -> within(Components.get(record, component.getName())));
             default -> Stream.empty();
+        };
+    }
+
+    /// Returns a value with other ids at all places that [#within] finds.
+    @SuppressWarnings("unchecked")
+    public static <T> T replaced(T value, UnaryOperator<ElementId> replacement) {
+        return (T) switch (value) {
+            case ElementId id -> replacement.apply(id);
+            case Optional<?> optional -> optional.map(present -> replaced(present, replacement));
+            case List<?> list -> list.stream().map(item -> replaced(item, replacement)).toList();
+            case Record record -> Components.map(record, (_, part) -> replaced(part, replacement));
+            default -> value;
         };
     }
 }

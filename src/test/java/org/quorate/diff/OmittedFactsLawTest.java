@@ -104,6 +104,38 @@ class OmittedFactsLawTest {
     }
 
     @Test
+    void aSwitchThatIsRenamedOrReplacedKeepsItsFindings() throws UnusableFileException {
+        String renamed = WEAK.replaceAll("\\bsw\\b", "core");
+        String replaced = renamed.replace("networks: [lan], place: r1", "networks: [lan], place: r2");
+
+        assertThat(compare(WEAK, renamed).consequences()).isEmpty();
+        assertThat(compare(WEAK, renamed).incompleteness()).isEmpty();
+        assertThat(gains(compare(WEAK, renamed.replace("place: r1, supplies: [{source: mains}]}]", "place: r1}]")))).isEmpty();
+        assertThat(compare(WEAK, replaced).consequences()).map(Consequence::key).noneMatch(key -> key.matches(".*\\[.*\\b(sw|core)\\b.*"));
+    }
+
+    @Test
+    void hardwareOfAKindThatIsStillDescribedIsRemovedAndNotOmitted() throws UnusableFileException {
+        String spare = WEAK.replace("switches: [", "switches: [{name: spare, networks: [lan]}, ");
+        String dual = WEAK.replace("cores: 2, supplies: [{source: mains}]", "cores: 2, supplies: [{source: mains}, {source: genset}]");
+
+        assertThat(compare(spare, WEAK).omitsFacts()).isFalse();
+        assertThat(compare(dual, WEAK).omitsFacts()).isFalse();
+    }
+
+    @Test
+    void askingForLessResolvesNothing() throws UnusableFileException {
+        String plain = WEAK.replaceAll("goals: .*", "") + "  properties: {cluster-delay: 70s}\n";
+        String slow = WEAK.replace("[host, rack, power, network, storage]", "[crash], within: 1");
+
+        for (Comparison comparison : List.of(compare(plain + "intentions: {survive: 2}\n", plain.replace("70s", "80s")
+                + "intentions: {survive: 1}\n"),
+                compare(slow, slow.replace("within: 1", "within: 900")))) {
+            assertThat(comparison.consequences()).isNotEmpty().noneMatch(Consequence::isGain);
+        }
+    }
+
+    @Test
     void diffAndTheReportNameWhatIsUnknown(@TempDir Path folder) throws IOException {
         String powered = Files.writeString(folder.resolve("powered.yaml"), WEAK).toString();
         String draft = Files.writeString(folder.resolve("draft.yaml"), FACTS.getFirst().matcher(WEAK).replaceAll("")).toString();

@@ -169,11 +169,6 @@ public final class HardwareMatch {
         return successors.getOrDefault(id, id);
     }
 
-    /// Returns the id that an earlier object has in the later design.
-    ElementId laterId(ElementId id) {
-        return after.elements().contains(id) ? id : renamed.getOrDefault(id, id);
-    }
-
     /// The hardware that goes, each object before those that it needs.
     List<PhysicalElement> removed() {
         return removed;
@@ -186,7 +181,7 @@ public final class HardwareMatch {
 
     /// Returns the differences in how cluster objects are linked to hardware, apart from renames.
     public List<ObjectChange> links() {
-        return HardwareLinks.between(before, after, this::laterId);
+        return HardwareLinks.between(before, after, id -> renamed.getOrDefault(id, id));
     }
 
     /// Whether two values can describe the same thing: they differ only where one of them says nothing.
@@ -236,16 +231,20 @@ public final class HardwareMatch {
             }
         }
         for (PhysicalElement old : unmatched(before, after, kind)) {
-            List<PhysicalElement> heirs = marks(old, earlierUsers, this::laterId).stream()
-                    .flatMap(mark -> candidates.getOrDefault(mark, List.of()).stream()).filter(now -> !renamed.containsKey(now.id()))
-                    .toList();
-            Optional<PhysicalElement> same = heirs.stream().filter(now -> agree(old, now, this::mayBeSame)).findFirst();
-            same.or(() -> heirs.stream().findFirst()).ifPresent(heir -> successors.put(old.id(), heir.id()));
+            List<Set<?>> marks = marks(old, earlierUsers, this::successor);
+            Optional<PhysicalElement> same = heirs(marks, candidates).filter(now -> agree(old, now, this::mayBeSame)).findFirst();
+            same.or(() -> heirs(marks.stream().filter(mark -> !mark.isEmpty()).toList(), candidates).findFirst())
+                    .ifPresent(heir -> successors.put(old.id(), heir.id()));
             if (same.isPresent()) {
                 renamed.put(old.id(), same.get().id());
                 renamed.put(same.get().id(), old.id());
             }
         }
+    }
+
+    private Stream<PhysicalElement> heirs(List<Set<?>> marks, Map<Set<?>, List<PhysicalElement>> candidates) {
+        return marks.stream().flatMap(mark -> candidates.getOrDefault(mark, List.of()).stream())
+                .filter(now -> !successors.containsValue(now.id()));
     }
 
     /// What an object refers to may be renamed too.
