@@ -1,13 +1,18 @@
 package org.quorate.rules.operation;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.effect.WrittenVolumes;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.FixExemption;
 import org.quorate.rules.GoalImpact;
@@ -48,11 +53,20 @@ final class Ops14NothingStartsTwice extends BuiltInRule {
     }
 
     private static Problem hasty(Facts facts, Resource resource, String value) {
-        boolean unfences = facts.topology().fenceDevices().anyMatch(device -> device.meta("provides").filter("unfencing"::equals)
-                .isPresent());
         return Problem.of("%s has requires=%s, so it can start elsewhere before its failed node is fenced.".formatted(resource.name(),
                 value),
                 resource.id()).withCase(REQUIRES).at(REQUIRES).because("Two nodes can then write to the same disk.")
-                .fix(Remedy.setMeta(resource, REQUIRES, unfences ? "unfencing" : "fencing"));
+                .fix(facts.resources().inherited(resource, REQUIRES, List.of()).isEmpty() ? withoutDefault() : waiting(facts, resource));
+    }
+
+    private static Edit withoutDefault() {
+        return Edit.of("Remove the resource default " + REQUIRES, design -> Changes.cluster(design,
+                cluster -> cluster.withResourceDefaults(NvSet.with(cluster.resourceDefaults(), REQUIRES, Optional.empty()))));
+    }
+
+    private static Edit waiting(Facts facts, Resource resource) {
+        boolean unfences = facts.topology().fenceDevices().anyMatch(device -> device.meta("provides").filter("unfencing"::equals)
+                .isPresent());
+        return Remedy.setMeta(resource, REQUIRES, unfences ? "unfencing" : "fencing");
     }
 }
