@@ -51,6 +51,11 @@ class RandomFaultLawTest {
         onADesignWithAFault(2446);
     }
 
+    @Example
+    void withARemoteConnectionInTheGroupOfAServiceWithOneNode() {
+        onADesignWithAFault(995);
+    }
+
     @Property(tries = 1000, seed = "11", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void onAThousandFaults(@ForAll long seed) {

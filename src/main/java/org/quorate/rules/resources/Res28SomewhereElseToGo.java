@@ -89,7 +89,12 @@ final class Res28SomewhereElseToGo extends BuiltInRule {
         }
         boolean isKeptAway = allowed.size() == 1
                 || facts.nodes().clusterNodes().stream().anyMatch(node -> facts.nodes().takesOver(node.name()) && !allowed.contains(node));
-        return Optional.of(working.getFirst()).filter(node -> isKeptAway && node.kind() != Node.Kind.GUEST);
+        return Optional.of(working.getFirst()).filter(node -> isKeptAway && node.kind() != Node.Kind.GUEST && exists(facts, node));
+    }
+
+    /// Pacemaker creates no remote node from a group member (REM-07), and ignores the constraints that name the node.
+    private static boolean exists(Facts facts, Node node) {
+        return node.isClusterNode() || facts.resources().groupOf(node.name()).isEmpty();
     }
 
     /// What a resource does: where two do the same on different nodes, each stands in for the other.

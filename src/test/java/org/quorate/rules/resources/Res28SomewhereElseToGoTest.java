@@ -30,6 +30,11 @@ class Res28SomewhereElseToGoTest {
     }
 
     @Test
+    void aRemoteNodeThatPacemakerDoesNotCreateConfinesNothing() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").group("G", "r1").resource("web").confine("web", "r1")).findsNothing();
+    }
+
+    @Test
     void theChoicesAddANodeOfTheSameKind() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").remote("r2").resource("web").confine("web", "r1"))
                 .offers(ExpectedFix.adding("r2", "exclusive").asChoice()).everyFixRemoves();
