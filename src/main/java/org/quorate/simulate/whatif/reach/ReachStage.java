@@ -127,6 +127,7 @@ public final class ReachStage {
     ///
     /// @param known the limits with which it was planned
     public boolean rejectsFreshStart(Assignment plan, PathLimits known) {
+        placement = Optional.of(plan.nodes());
         plan.places().forEach((instance, placed) -> reach.user(instance)
                 .ifPresent(user -> placed.runsOn().flatMap(facts.nodes()::find).ifPresent(node -> check(user, node, true))));
         return !effects().limits().equals(known);

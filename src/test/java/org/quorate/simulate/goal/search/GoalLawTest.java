@@ -20,7 +20,6 @@ import org.quorate.Designs;
 import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.analysis.packets.RandomCabling;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -42,7 +41,6 @@ import org.quorate.simulate.sweep.RandomRacks;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.Warning;
@@ -209,24 +207,11 @@ class GoalLawTest {
 
         List<String> met = new ArrayList<>();
         for (GoalCell cell : before.cells()) {
-            if (cell.is(GoalVerdict.NOT_MET) && after.cell(cell.service().name(), cell.kind()).orElseThrow().is(GoalVerdict.MET)
-                    && !hangsOnlyUntilItsRestart(topology, cell)) {
+            if (cell.is(GoalVerdict.NOT_MET) && after.cell(cell.service().name(), cell.kind()).orElseThrow().is(GoalVerdict.MET)) {
                 met.add(cell.service().name() + " " + cell.kind());
             }
         }
         return met;
-    }
-
-    /// The start state can have a service in a guest node whose host has no path to its storage. No move leads to that state.
-    private static boolean hangsOnlyUntilItsRestart(Topology topology, GoalCell cell) {
-        if (!cell.misses().stream().map(GoalMiss::trial)
-                .allMatch(trial -> trial.steps().isEmpty() && trial.effect().state() == ServiceEffect.State.HANGS)) {
-            return false;
-        }
-        WhatIf whatIf = WhatIf.of(Facts.of(topology));
-        Outcome restarted = whatIf.next(whatIf.running(), List.of(new Event.Crash(Part.of(cell.service().resource().id()), Optional
-                .empty())));
-        return !down(whatIf, restarted).contains(cell.service().name());
     }
 
     private static void compare(Topology topology, List<FailureKind> kinds, boolean duringMaintenance) {
