@@ -3,6 +3,7 @@ package org.quorate.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -115,7 +116,7 @@ class SuggestionLawTest {
             Design changed = again(edited);
             Facts facts = Facts.of(edited.topology());
             List<Finding> errors = errors(changed);
-            Set<ElementId> neverFenceable = neverFenceable(before, knownErrors);
+            Set<ElementId> neverFenceable = neverFenceable(before, knownErrors, errors);
             List<StepSymptom> left = StepSymptom.in(WhatIf.of(facts), instants);
 
             assertThat(keys(knownErrors)).as("%s: %s", instants, advice.text())
@@ -139,14 +140,17 @@ class SuggestionLawTest {
                 .allMatch(hadNoQuorum.or(known::contains));
     }
 
-    /// Returns the nodes that cannot be fenced even without a failure, and that have an error already.
-    private static Set<ElementId> neverFenceable(Design design, List<Finding> errors) {
+    /// Returns the nodes that cannot be fenced even without a failure, and that lose an error through the advice.
+    private static Set<ElementId> neverFenceable(Design design, List<Finding> errors, List<Finding> errorsAfter) {
+        Set<String> removed = new HashSet<>(keys(errors));
+        removed.removeAll(keys(errorsAfter));
         return Facts.of(design.topology()).fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible())
-                .map(row -> row.node().element()).filter(node -> errors.stream().anyMatch(error -> error.subjects().contains(node)))
+                .map(row -> row.node().element()).filter(node -> errors.stream().anyMatch(error -> removed.contains(error.rule() + " " + node)))
                 .collect(Collectors.toSet());
     }
 
     /// DOM-02 leaves a node that can never be fenced to other rules. It names that node once only some failures prevent its fencing.
+    /// To refuse such advice would leave the node without any fencing.
     private static boolean isMilderError(Finding error, Design design, Set<ElementId> neverFenceable) {
         List<ElementId> nodes =
                 Facts.of(design.topology()).nodes().all().stream().map(Node::element).filter(error.subjects()::contains).toList();

@@ -30,12 +30,18 @@ import org.quorate.model.TicketConstraint;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.StatusWriting;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Turn;
 
 /// After failures the built-in scheduler and crm_simulate lose and place the same.
 class EnginesAgreeTest {
@@ -181,6 +187,23 @@ class EnginesAgreeTest {
             assertThat(theirs.explainedBy(Scheduler.assign(problem, state)).places().get("db").reason()).contains(reasons.get(state));
             assertThat(theirs.explainedBy(Scheduler.assign(problem, settled)).places().get("db").reason()).contains(Reason.UNEXPLAINED);
         }
+    }
+
+    /// The engine stands in for a version of crm_simulate that blocks a stop which the built-in scheduler performs.
+    @Test
+    void aStopThatOnlyCrmSimulateBlocksIsNotBlamedOnFencing() {
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("db").location("db", "node1", "100").design();
+        Placed blocked = new Placed(Optional.of("node1"), Role.STOPPED, List.of("node1"), Optional.of(Reason.UNEXPLAINED), true, false, false);
+        WhatIf whatIf = WhatIf.of(Facts.of(design.topology()), (state, situation) -> {
+            Map<String, Placed> places = new LinkedHashMap<>(Engine.BUILT_IN.assign(state, situation).places());
+            places.put("db", blocked);
+            return new Assignment("crm_simulate", places, List.of(), false);
+        });
+
+        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Standby("node1", true)));
+
+        assertThat(outcome.fates(Turn.BLOCKED)).filteredOn(fate -> fate.instance().equals("db")).singleElement()
+                .extracting(Fate::reason).isEqualTo(Optional.of(new FateReason.Unplaced(Reason.UNEXPLAINED)));
     }
 
     private static TicketConstraint needs(String resource, String policy) {
