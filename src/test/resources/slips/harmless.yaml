@@ -170,8 +170,8 @@ quorumDevices.options.sync_timeout:
 
 quorumDevices.options.timeout:
   excuses: [set 1000, set 900000 in ffsplit]
-  why: The heartbeat is limited to 2 minutes, so qnetd notices a lost node within the goal. This design has no watchdog that could expire
-    meanwhile.
+  why: The prediction includes the wait until qnetd notices the lost node, at most 3 minutes, and the goal allows 10. This design has no
+    watchdog that could expire meanwhile.
   source: corosync-qdevice, qdevices/qdevice-net-instance.c
 
 quorumDevices.heuristics.mode:
@@ -373,7 +373,7 @@ fencingLevels.devices:
 agent:
   excuses:
     - set fence_amt fence_cisco_ucs fence_drac5 fence_hds_cb fence_ibmz fence_idrac fence_ilo* fence_imm fence_ipmilan* fence_powerman
-      fence_rcd_serial fence_redfish fence_rsb of fence_ipmilan fence_redfish
+      fence_redfish fence_rsb of fence_ipmilan fence_redfish
     - set fence_eaton_snmp fence_emerson fence_powerman fence_wti of fence_apc_snmp
     - set fence_apc fence_brocade fence_cisco_ucs fence_drac5 fence_hds_cb fence_ibmz fence_ilo_moonshot fence_powerman fence_raritan_px3
       fence_wti of fence_bladecenter
@@ -524,9 +524,9 @@ parameters.pcmk_delay_base:
   source: Pacemaker Explained, Fencing
 
 parameters.pcmk_delay_max:
-  excuses: [set 0 1 900]
-  why: The delay is random, and the goal applies to its typical half.
-  source: Pacemaker Explained, Fencing; docs/goals.md
+  excuses: [set 0 1, set 900 for fence-pdu1 in two-nodes, set 900 for fence-n1 in remotes]
+  why: One second fits into the goal. The service does not wait for the device with the long delay.
+  source: Pacemaker Explained, Fencing
 
 parameters.pcmk_host_argument:
   excuses: [set plug, set none of fence_ipmilan fence_kdump fence_redfish fence_scsi, omit of fence_mpath]
@@ -547,8 +547,9 @@ parameters.pcmk_host_list:
   source: Pacemaker, daemons/fenced/fenced_commands.c (target_list_type)
 
 parameters.pcmk_host_map:
-  excuses: [omit of fence_apc_snmp fence_azure_arm fence_virsh fence_vmware_rest, swap of fence_bladecenter fence_mpath]
-  why: The device knows its targets by their node names. The design states neither the slots of blades nor the keys in multipath.conf.
+  excuses: [omit of fence_azure_arm fence_virsh fence_vmware_rest, omit in two-nodes, swap of fence_bladecenter fence_mpath]
+  why: The platform knows its VMs by their node names. Beside a BMC, the PDUs are only the second level. The design states neither the
+    slots of blades nor the keys in multipath.conf.
   source: docs/verdicts.md, What a missing key means
 
 parameters.ip:
@@ -892,10 +893,15 @@ operations.monitor.timeout:
   source: docs/predictions.md, Operations that time out
 
 operations.monitor.on-fail:
-  excuses: [set demote restart restart-container fence standby, set ignore block stop of fence_*, set ignore stop of remote]
+  excuses:
+    - set demote restart restart-container fence standby
+    - set ignore block stop of fence_*
+    - set ignore stop of remote
+    - set ignore of VirtualDomain
   why: The resource is recovered, at worst with its node; values that do not apply become the default. A failed fence device still fences.
-    A lost remote node is fenced because of its monitored resource.
-  source: Pacemaker, lib/pengine/pe_actions.c
+    A lost remote node is fenced because of its monitored resource, with ignore after one start timeout. The connection to a guest node
+    notices the loss of its VM.
+  source: Pacemaker, lib/pengine/pe_actions.c; a cluster with Pacemaker 2.1.5
 
 operations.start.on-fail:
   excuses: [set ignore block demote stop restart restart-container, set fence standby of Filesystem VirtualDomain nginx]

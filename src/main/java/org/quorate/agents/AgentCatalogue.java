@@ -54,6 +54,11 @@ public final class AgentCatalogue {
         return Optional.ofNullable(live.get(name)).or(() -> bundled.find(name));
     }
 
+    /// False for an agent without metadata.
+    public boolean hasParameter(AgentName agent, String parameter) {
+        return find(agent).flatMap(metadata -> metadata.parameter(parameter)).isPresent();
+    }
+
     /// Returns the standard agent of which an unknown OCF agent is probably a copy, because only the provider differs.
     public Optional<AgentName> original(AgentName name) {
         if (name.provider().isEmpty() || isKnown(name)) {

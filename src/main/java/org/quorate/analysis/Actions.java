@@ -81,8 +81,8 @@ public final class Actions {
         return Optional.ofNullable(operation.options().get("on-fail")).or(() -> NvSet.text(operation.meta(), "on-fail")).or(() -> onFail);
     }
 
-    /// Returns `block` or `ignore` if the monitor of a remote connection has that `on-fail`. Pacemaker then neither fences the lost node
-    /// nor recovers its resources.
+    /// Returns `block` or `ignore` if the monitor of a remote connection has that `on-fail`. Its failure then causes no fencing.
+    /// With `ignore`, a lost node is still fenced later if it runs a monitored resource.
     public Optional<String> ignoresLostConnection(Primitive primitive) {
         return Stream.of(primitive).filter(Primitive::isRemoteConnection).flatMap(Actions::monitors).findFirst().flatMap(this::onFail)
                 .map(value -> value.toLowerCase(Locale.ROOT)).filter(value -> value.equals("block") || value.equals("ignore"));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.agents.Parameter;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -94,14 +93,14 @@ public final class FenceValues {
     private static boolean lacksPlug(FenceDevice device) {
         // Pacemaker always passes the parameter nodename, which fence_scsi takes for its plug. Only that agent has key_value.
         boolean needsPlug = device.agent() != FenceAgent.CONTROLLER && !device.agent().isLastResort()
-                && hasParameter(device.primitive(), "plug") && !hasParameter(device.primitive(), "key_value");
+                && isLibraryParameter(device.primitive(), "plug") && !isLibraryParameter(device.primitive(), "key_value");
         return needsPlug && Stream.of("plug", "port", "key", "uuid").noneMatch(name -> NvSet.names(device.primitive().instanceAttributes(),
                 name));
     }
 
     private static Optional<Refusal> unknownAction(Facts facts, FenceDevice device) {
         return FenceActions.substitution(device, facts.fenceTimeouts().action(device))
-                .filter(replaced -> hasParameter(device.primitive(), "action") && !FenceActions.isKnown(replaced.executed()))
+                .filter(replaced -> isLibraryParameter(device.primitive(), "action") && !FenceActions.isKnown(replaced.executed()))
                 .map(replaced -> new Refusal(Kind.UNKNOWN_WORD, replaced.parameter(),
                         "%s has an invalid %s; expected off or reboot".formatted(device.name(), replaced.parameter())));
     }
@@ -113,12 +112,10 @@ public final class FenceValues {
 
     /// A value that the agent hands to the library of fence-agents. All that are built on it have `shell_timeout`.
     private static Optional<String> read(Primitive device, String name) {
-        return device.parameter(name).map(String::strip).filter(value -> !value.isEmpty() && hasParameter(device, name));
+        return device.parameter(name).map(String::strip).filter(value -> !value.isEmpty() && isLibraryParameter(device, name));
     }
 
-    private static boolean hasParameter(Primitive device, String name) {
-        return AgentCatalogue.bundled().find(device.agent())
-                .filter(agent -> agent.parameters().stream().map(Parameter::name).toList().containsAll(List.of(name, "shell_timeout")))
-                .isPresent();
+    private static boolean isLibraryParameter(Primitive device, String name) {
+        return Stream.of(name, "shell_timeout").allMatch(each -> AgentCatalogue.bundled().hasParameter(device.agent(), each));
     }
 }

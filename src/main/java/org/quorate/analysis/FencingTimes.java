@@ -190,11 +190,10 @@ public final class FencingTimes {
         FenceRetries retries = retries(device, attempt, limit.millis());
         long least = facts.fenceDelays().base(device, node);
         long most = Math.max(least, facts.fenceDelays().max(device));
-        long mean = (least + most) / 2;
         long ofAgent = Math.min(least, of(device).delay());
-        String origin = origin(device, attempt, retries) + (mean > ofAgent ? ", after the fencing delay" : "");
-        return new Failure(mean - ofAgent + retries.millis(), most - ofAgent + limit.millis() * 12 / 10,
-                mean - ofAgent + Math.min(ofAgent, retries.millis()), "%s; 1.2 × %s at worst".formatted(origin, limit.option()));
+        String origin = origin(device, attempt, retries) + (most > ofAgent ? ", after the fencing delay" : "");
+        return new Failure(most - ofAgent + retries.millis(), most - ofAgent + limit.millis() * 12 / 10,
+                most - ofAgent + Math.min(ofAgent, retries.millis()), "%s; 1.2 × %s at worst".formatted(origin, limit.option()));
     }
 
     private FenceRetries retries(FenceDevice device, Attempt attempt, long timeout) {

@@ -7,10 +7,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.Known.Source;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -26,8 +26,6 @@ public final class SbdFacts {
     public static final long MESSAGE_WAIT = 10_000;
 
     private static final long WATCHDOG_TIMEOUT = 5_000;
-    /// of a quorum device, by default; corosync-qdevice(8)
-    private static final int SYNC_TIMEOUT = 30_000;
 
     private final Topology topology;
     private final Lazy<List<Primitive>> diskDevices;
@@ -149,8 +147,7 @@ public final class SbdFacts {
     ///
     /// Source: ClusterLabs/sbd src/sbd-cluster.c (`sbd_cpg_membership_health_update`), which reckons in whole seconds
     public boolean outlasts(QuorumDevice device) {
-        int sync = Numbers.integer(device.options().get("sync_timeout")).orElse(SYNC_TIMEOUT);
-        return sync / 1000 <= watchdogTimeout() / 1000;
+        return QdeviceTimes.of(device).syncTimeout() / 1000 <= watchdogTimeout() / 1000;
     }
 
     /// Whether sbd is older than 1.4.2, which was the first not to trust a quorum device that may take longer than the watchdog. Pacemaker

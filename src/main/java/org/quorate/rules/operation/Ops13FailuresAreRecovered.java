@@ -33,7 +33,8 @@ final class Ops13FailuresAreRecovered extends BuiltInRule {
         List<Primitive> services = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !each.isRemoteConnection() && !facts.agent(each).mayBe(AgentTrait.WATCHER))
                 .toList();
-        Stream<Problem> left = Stream.of("block", "stop", "ignore").flatMap(answer -> answered(facts, services, Actions::monitors, answer,
+        Stream<Problem> left = Stream.of("block", "stop", "ignore").flatMap(answer -> answered(facts, services,
+                each -> isRecoveredAsGuest(facts, each, answer) ? Stream.empty() : Actions.monitors(each), answer,
                 names -> "Pacemaker does not recover %s after a failure, because the monitor has on-fail=%s.".formatted(names, answer),
                 Severity.WARNING)
                 .map(problem -> problem.withCase("failed-monitor").at(ON_FAIL, answer)));
@@ -60,6 +61,12 @@ final class Ops13FailuresAreRecovered extends BuiltInRule {
             return hasDefault ? problem
                     : problem.choice(Edit.of("Remove on-fail=%s from %s".formatted(answer, names(some)), removal::apply));
         });
+    }
+
+    /// The connection to a guest node reports the failure of its VM too. Its monitor has only the operation defaults.
+    private static boolean isRecoveredAsGuest(Facts facts, Primitive primitive, String answer) {
+        return answer.equals("ignore") && primitive.guestNode().isPresent()
+                && !NvSet.names(facts.topology().cluster().operationDefaults(), ON_FAIL);
     }
 
     private static boolean isBannedForGood(Facts facts, Primitive primitive) {

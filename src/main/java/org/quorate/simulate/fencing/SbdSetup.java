@@ -14,13 +14,13 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.PropertyEdit;
 import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.Design;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.edit.Changes;
@@ -33,7 +33,6 @@ public final class SbdSetup {
     /// The shortest boot of a VM, in ms.
     public static final long VIRTUAL_BOOT = 20_000;
 
-    private static final int DEFAULT_SYNC_TIMEOUT = 30_000;
     private static final int SYNC_MARGIN = 5_000;
     /// systemd aborts the start of sbd after 90 s.
     private static final long LONGEST_START_DELAY = 80_000;
@@ -45,8 +44,7 @@ public final class SbdSetup {
     /// The design's watchdog timeout in seconds, raised if its quorum device can take that long to answer.
     public static int proposedTimeout(Facts facts) {
         long present = facts.sbd().watchdogTimeout();
-        long sync = facts.topology().quorumDevice()
-                .map(device -> Numbers.integer(device.options().get("sync_timeout")).orElse(DEFAULT_SYNC_TIMEOUT)).orElse(0);
+        long sync = facts.topology().quorumDevice().map(device -> QdeviceTimes.of(device).syncTimeout()).orElse(0L);
         return (int) Math.ceilDiv(present > sync ? present : sync + SYNC_MARGIN, 1000);
     }
 

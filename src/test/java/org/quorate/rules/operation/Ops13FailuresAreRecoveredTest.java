@@ -48,4 +48,10 @@ class Ops13FailuresAreRecoveredTest {
         assertThat(rule.page().why()).contains("migration-threshold");
         assertThat(rule.page().why(finding)).contains("on-fail").doesNotContain("migration-threshold");
     }
+
+    @Test
+    void theConnectionToAGuestNodeReportsAnIgnoredFailureOfItsVm() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm", "g").operation("vm", "monitor", "10s", "on-fail", "ignore"))
+                .findsNothing();
+    }
 }

@@ -73,8 +73,12 @@ class GuestFencingTest {
         REQUIRES_QUORUM("priority\" value=\"0", "requires\" value=\"quorum"),
         MONITOR_BLOCKS("id=\"vm-monitor\"", "id=\"vm-monitor\" on-fail=\"block\""),
         MONITOR_IGNORED("id=\"vm-monitor\"", "id=\"vm-monitor\" on-fail=\"ignore\""),
+        ALL_IGNORED("</constraints>", """
+                </constraints><op_defaults><meta_attributes id="all"><nvpair id="ignore" name="on-fail" value="ignore"/></meta_attributes>
+                </op_defaults>"""),
         MONITOR_STOPS("id=\"vm-monitor\"", "id=\"vm-monitor\" on-fail=\"stop\""),
         MONITOR_FENCES("id=\"vm-monitor\"", "id=\"vm-monitor\" on-fail=\"fence\""),
+        DB_MAY_LEAVE(" resource-discovery=\"exclusive\"", ""),
         BUNDLE_IN_GUEST("rsc=\"box\" node=\"node2\"", "rsc=\"box\" node=\"guest\"");
 
         private final String text;
@@ -113,7 +117,8 @@ class GuestFencingTest {
             STOP_BLOCKS     | crash:vm stop-fails:vm | vm_stop_0@node1=1           | guest STOP_BLOCKED
             REQUIRES_QUORUM | node1                  | node1                       | guest ASSUMED
             MONITOR_BLOCKS  | crash:vm               | vm_monitor_10000@node1=7    | guest STOP_BLOCKED
-            MONITOR_IGNORED | crash:vm               | vm_monitor_10000@node1=7    |
+            MONITOR_IGNORED | crash:vm               | guest_monitor_30000@node1=1 | guest STOP
+            ALL_IGNORED     | crash:vm               | guest_monitor_30000@node1=1 |
             MONITOR_STOPS   | crash:vm               | vm_monitor_10000@node1=7    | guest STOP
             MONITOR_FENCES  | crash:vm               | vm_monitor_10000@node1=7    | guest HOST_FENCING
             BUNDLE_IN_GUEST | crash:vm               | vm_monitor_10000@node1=7    | guest STOP, box-0 HOST_FENCING
@@ -159,6 +164,32 @@ class GuestFencingTest {
         assertThat(outcome.timeline()).extracting(TimelineStep::text).containsSubsequence(
                 "The DC schedules these actions: fence guest; start vm and db.", "guest is fenced by stopping vm on node1.",
                 "vm is running on node1.");
+    }
+
+    /// With Pacemaker 2.1.5, the connection failed 48 s after the crash, and the VM was then restarted.
+    @Test
+    void theConnectionDetectsACrashThatTheMonitorOfTheVmIgnores() throws UnusableFileException {
+        Outcome outcome = Variant.MONITOR_IGNORED.play().then("crash:vm");
+
+        assertThat(Play.changes(outcome)).contains("vm node1>node1 RESTARTED", "db guest>guest RESTARTED");
+        assertThat(Play.times(outcome, TimelineStep.Kind.DETECTION)).isEqualTo("DETECTION 45.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash:vm, 0", "stop-fails:db, 10000", "unreachable:192.0.2.9, 10000"})
+    void theStopOfAVmTakesTimeIfItStillRuns(String event, long millis) throws UnusableFileException {
+        Outcome outcome = Variant.PLAIN.play().then(event);
+        TimelineStep plan = outcome.timeline().stream().filter(step -> step.kind() == TimelineStep.Kind.PLAN).findFirst().orElseThrow();
+
+        assertThat(fencingSteps(outcome).getFirst().typical() - plan.typical()).isEqualTo(millis);
+    }
+
+    @Test
+    void aResourceLeavesAGuestOnlyAfterTheStopOfItsVm() throws UnusableFileException {
+        Outcome outcome = Variant.DB_MAY_LEAVE.play().then("unreachable:192.0.2.9");
+
+        assertThat(outcome.timeline()).filteredOn(step -> step.text().startsWith("db is running on node")).singleElement()
+                .extracting(TimelineStep::begin).isEqualTo(fencingSteps(outcome).getFirst().typical());
     }
 
     @Test

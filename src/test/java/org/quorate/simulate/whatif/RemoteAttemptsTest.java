@@ -256,6 +256,15 @@ class RemoteAttemptsTest {
         assertThat(fenced(Play.on(cluster("on-fail", "block")).then(FAILS))).isEmpty();
     }
 
+    /// With Pacemaker 2.1.5 and a start timeout of 60 s, the monitor failed after 44 s, and the node was fenced after 102 s.
+    @Test
+    void anIgnoredLossIsFencedOnlyAfterAnAttemptToReconnect() {
+        long usual = downtime(Play.on(cluster()).then(FAILS), "app");
+        Outcome ignored = Play.on(cluster("timeout", "10s", "on-fail", "ignore")).then(FAILS);
+
+        assertThat(downtime(ignored, "app")).isEqualTo(usual + 20_000);
+    }
+
     @Test
     void aDisabledNodeIsFencedOnlyAtTheStart() {
         Play play = Play.on(cluster().meta("edge", "target-role", "Stopped"));

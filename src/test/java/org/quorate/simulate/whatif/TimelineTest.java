@@ -12,6 +12,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
@@ -137,8 +139,8 @@ class TimelineTest {
     void theDelaysOfADeviceComeFirst() {
         assertThat(fencing(play(three().param("fence-node1", "pcmk_delay_base", "2s").param("fence-node1", "pcmk_delay_max", "6s"), "host1")))
                 .singleElement().satisfies(step -> {
-                    assertThat(step.typical()).isEqualTo(step.begin() + 4000 + 12_000);
-                    assertThat(step.origin()).endsWith("; pcmk_delay_base; half of the random delay (pcmk_delay_max)");
+                    assertThat(step.typical()).isEqualTo(step.begin() + 6000 + 12_000);
+                    assertThat(step.origin()).endsWith("; pcmk_delay_base; the longest random delay (pcmk_delay_max)");
                 });
         assertThat(fencing(play(Designs.cluster().hosts(2).fenceEach().quorum("two_node", "1").resource("web").meta("web", "priority", "5").location("web", "node1", "100")
                 .property("priority-fencing-delay", "30s"), "host1"))).singleElement().satisfies(step -> assertThat(step.origin()).endsWith("; priority-fencing-delay"));
@@ -313,5 +315,64 @@ class TimelineTest {
         Outcome outcome = Play.on(Designs.cluster().nodes(3).fenceEach().resource("web").clone("webs", "web")).then("standby:node2");
 
         assertThat(outcome.timeline()).extracting(TimelineStep::text).anyMatch(text -> text.contains("stop web:"));
+    }
+
+    private static Designs withQuorumDevice(int nodes, String timeout) {
+        return Designs.cluster().hosts(nodes).fenceEach().qdevice("ffsplit", "timeout", timeout);
+    }
+
+    private static String vote(Designs designs, String event) {
+        TimelineStep step = play(designs, event).stream().filter(each -> each.kind() == TimelineStep.Kind.QUORUM).findFirst().orElseThrow();
+        return step.typical() + " " + step.bound();
+    }
+
+    @Test
+    void theVoteOfAQuorumDeviceWaitsUntilQnetdDropsTheLostNode() {
+        assertThat(vote(withQuorumDevice(2, "10000"), "host1")).isEqualTo("11600 37150");
+        assertThat(vote(withQuorumDevice(2, "100000"), "host1")).isEqualTo("80000 120000");
+        assertThat(vote(withQuorumDevice(2, "900000"), "host1")).isEqualTo("120000 180000");
+    }
+
+    @Test
+    void aNodeThatIsCutOffFromQnetdDelaysTheVoteToo() throws UnusableFileException {
+        Design design = DesignText.parse("cut.yaml", """
+                quorate: 7
+                topology:
+                  networks: [{name: lan, purpose: cluster}]
+                  switches: [{name: sw, networks: [lan]}]
+                  hosts: [{name: n1..n3, ports: [{network: lan, through: sw, address: "10.1.0.{n}"}]}]
+                cluster:
+                  name: pair
+                  quorumDevices: [{name: qdevice, place: n3, options: {timeout: 100000}, net: {host: 10.1.0.3, algorithm: ffsplit}}]
+                  nodes: [{node: n1..n2, addresses: ["10.1.0.{n}"]}]
+                """).design();
+
+        assertThat(vote(Designs.from(design.topology()), "n1/port1")).isEqualTo("80000 120000");
+    }
+
+    @Test
+    void nodesThatDoNotNeedTheVoteWaitOnlyForTheSyncTimeout() {
+        assertThat(vote(withQuorumDevice(4, "900000"), "host1")).isEqualTo("39460 40010");
+    }
+
+    @Test
+    void aReversedMoveRestartsTheResourceAndItsDependentsTwice() {
+        Designs designs = three().resource("app").order("web", "app");
+        Outcome lasting = Play.on(designs.resourceDefault("resource-stickiness", "1000")).then("move:web@node3");
+        Outcome reversed = Play.on(designs.resourceDefault("resource-stickiness", "1")).then("move:web@node3");
+
+        assertThat(reversed.timeline()).extracting(TimelineStep::text).containsSubsequence("web stops on node1.",
+                "web is running on node3.", "web stops on node3.", "web is running on node1.");
+        for (String resource : List.of("web", "app")) {
+            assertThat(reversed.downtimes().get(resource).typical()).isEqualTo(2 * lasting.downtimes().get(resource).typical());
+        }
+    }
+
+    /// Both stops take 10 s and both starts 5 s, but only the second boot of 35 s ends.
+    @Test
+    void theReturnOfAVmInterruptsItsFirstBoot() {
+        Designs designs = three().resource("vm", "ocf:heartbeat:VirtualDomain").location("vm", "node1", "100");
+
+        assertThat(Play.on(designs).then("move:vm@node3").downtimes().get("vm").seconds()).isEqualTo(65);
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
@@ -44,21 +45,25 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
     ///
     /// Source: fence-agents agents/rcd_serial/fence_rcd_serial.py
     private static Optional<Problem> oneCable(Facts facts, FenceDevice device) {
-        if (device.agent() != FenceAgent.CONTROLLER || !hasParameter(device, "serial_port")) {
+        if (device.agent() != FenceAgent.CONTROLLER || !AgentCatalogue.bundled().hasParameter(device.primitive().agent(), "serial_port")) {
             return Optional.empty();
         }
         List<String> nodes = targetNodes(facts, device);
-        return nodes.size() <= 2 ? Optional.empty() : Optional.of(
-                Problem.of("%s uses one reset cable for %s.".formatted(device.name(), Names.listed(nodes, 3)), device.primitive().id())
-                        .withCase("cable").because("The agent resets the host at the end of the cable, whichever node must be fenced."));
+        Optional<String> text = nodes.size() > 2 ? Optional.of("uses one reset cable for " + Names.listed(nodes, 3))
+                : nodes.stream().flatMap(target -> sharedCable(facts, device, target).stream()).findFirst();
+        return text.map(each -> Problem.of("%s %s.".formatted(device.name(), each), device.primitive().id()).withCase("cable")
+                .because("The agent resets the host at the end of the cable, whichever node must be fenced."));
+    }
+
+    private static Optional<String> sharedCable(Facts facts, FenceDevice device, String target) {
+        List<String> executors = facts.fencePaths().executors(device).stream().map(Node::name)
+                .filter(name -> !name.equals(target)).toList();
+        return executors.size() < 2 ? Optional.empty()
+                : Optional.of("can run on %s, but only one node has the reset cable to %s".formatted(Names.listed(executors, 3), target));
     }
 
     private static List<String> targetNodes(Facts facts, FenceDevice device) {
         return device.targets().stream().filter(target -> facts.nodes().find(target).isPresent()).toList();
-    }
-
-    private static boolean hasParameter(FenceDevice device, String parameter) {
-        return AgentCatalogue.bundled().find(device.primitive().agent()).flatMap(agent -> agent.parameter(parameter)).isPresent();
     }
 
     /// A host map, `pcmk_host_argument` and rules can each give another controller for each node.
@@ -76,7 +81,7 @@ final class Fen10OneControllerOneNode extends BuiltInRule {
     /// An agent that has `port_as_ip` reads a port only as its address, and only if that parameter is set.
     private static boolean ignoresPorts(FenceDevice device) {
         String parameter = "port_as_ip";
-        return hasParameter(device, parameter)
+        return AgentCatalogue.bundled().hasParameter(device.primitive().agent(), parameter)
                 && Stream.of(parameter, "port-as-ip").noneMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name));
     }
 

@@ -8,7 +8,9 @@ import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.OwnAddresses;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterPart;
@@ -37,7 +39,7 @@ final class Fen59DevicesAnswer extends BuiltInRule {
         List<Primitive> old = devices.stream().map(FenceDevice::primitive)
                 .filter(each -> each.agent().type().equals("fence_ipmilan") && lacks(each, "lanplus")).toList();
         return Stream.concat(devices.stream().flatMap(device -> own(facts, device).or(() -> ofOtherKind(facts, device))
-                .or(() -> besideItsPdu(facts, device)).or(() -> unheard(device)).stream()),
+                .or(() -> besideItsPdu(facts, device)).or(() -> withoutHostMap(facts, device)).or(() -> unheard(device)).stream()),
                 old.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(old, Fen59DevicesAnswer::withoutLanplus)));
     }
 
@@ -83,6 +85,27 @@ final class Fen59DevicesAnswer extends BuiltInRule {
                         .atValue(address.get()));
     }
 
+    /// Pacemaker looks for the node name in the PDU's list of outlets. The design knows these outlets by other names.
+    ///
+    /// Source: daemons/fenced/fenced_commands.c (`dynamic_list_search_cb`)
+    private static Optional<Problem> withoutHostMap(Facts facts, FenceDevice device) {
+        if (device.agent() != FenceAgent.OUTLET || facts.fencePaths().wiring().pdu(device).isEmpty()) {
+            return Optional.empty();
+        }
+        for (Node node : facts.nodes().all()) {
+            Optional<String> outlet = facts.topology().find(node.machine(), Host.class)
+                    .filter(_ -> device.isUnknownFor(node) && device.receivesNameOf(node.name())).stream()
+                    .flatMap(host -> facts.fencePaths().wiring().cut(device, node, host).stream())
+                    .flatMap(supply -> supply.outlet().stream()).filter(name -> !name.equalsIgnoreCase(node.name())).findFirst();
+            if (outlet.isPresent()) {
+                return Optional.of(problem(device.primitive(), "no-host-map",
+                        "looks for an outlet named %s instead of outlet %s, because %s is not set"
+                                .formatted(node.name(), outlet.get(), FenceTargets.HOST_MAP)));
+            }
+        }
+        return Optional.empty();
+    }
+
     private static Optional<Problem> unheard(FenceDevice device) {
         Primitive primitive = device.primitive();
         return switch (primitive.agent().type()) {
@@ -101,17 +124,15 @@ final class Fen59DevicesAnswer extends BuiltInRule {
     /// fence_scsi, which has `vgs_path`, finds the disks of shared volume groups itself.
     private static Optional<Problem> withoutDisks(Primitive device) {
         return Optional.of(problem(device, "no-disks", "has no disks to reserve, because devices is not set"))
-                .filter(_ -> lacks(device, "devices") && !accepts(device, "vgs_path"));
+                .filter(_ -> lacks(device, "devices") && !AgentCatalogue.bundled().hasParameter(device.agent(), "vgs_path"));
     }
 
     /// The plugins of cluster-glue do not read `ip`. FEN-15 reports the other agents.
     private static Optional<Problem> withoutAddress(Primitive device) {
+        AgentCatalogue agents = AgentCatalogue.bundled();
         return Optional.of(problem(device, "no-ipaddr", "has no address, because ipaddr is not set"))
-                .filter(_ -> lacks(device, "ipaddr") && accepts(device, "ipaddr") && !accepts(device, "ip"));
-    }
-
-    private static boolean accepts(Primitive device, String parameter) {
-        return AgentCatalogue.bundled().find(device.agent()).flatMap(agent -> agent.parameter(parameter)).isPresent();
+                .filter(_ -> lacks(device, "ipaddr") && agents.hasParameter(device.agent(), "ipaddr")
+                        && !agents.hasParameter(device.agent(), "ip"));
     }
 
     private static Problem problem(Primitive device, String caseId, String text) {

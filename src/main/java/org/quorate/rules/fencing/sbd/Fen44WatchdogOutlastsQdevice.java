@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.finding.Severity;
-import org.quorate.model.Numbers;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -18,10 +18,7 @@ import org.quorate.simulate.fencing.SbdSetup;
 
 final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
 
-    /// ms, by default; corosync-qdevice(8)
-    private static final int SYNC_TIMEOUT = 30_000;
     private static final String TIMEOUT = "timeout";
-    private static final long LONGEST_HEARTBEAT = 120_000;
 
     Fen44WatchdogOutlastsQdevice() {
         super(declare("FEN-44").inputs(RequiredInputs.CIB.andCorosync()).goalImpact(GoalImpact.FENCING));
@@ -43,7 +40,7 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
     }
 
     private static Optional<Problem> problem(Facts facts, QuorumDevice device) {
-        int sync = Numbers.integer(device.options().get("sync_timeout")).orElse(SYNC_TIMEOUT);
+        long sync = QdeviceTimes.of(device).syncTimeout();
         long watchdog = facts.sbd().watchdogTimeout();
         if (watchdog > sync) {
             return facts.sbd().hasDisks() ? Optional.empty() : lateVote(facts, device, sync + watchdog);
@@ -63,15 +60,11 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
                 .fix(Edit.of(label, SbdSetup::outlastingQuorumDevice)));
     }
 
-    /// qnetd votes only after it has dropped a silent node, which takes 1.5 heartbeats. A heartbeat is 0.8 times the device's timeout.
-    ///
-    /// Source: corosync-qdevice qdevices/qdevice-net-instance.c, qnetd-client-dpd-timer.c
-    ///
     /// @param untilReset the time from a new membership until a node without the vote is reset, in ms
     private static Optional<Problem> lateVote(Facts facts, QuorumDevice device, long untilReset) {
         long limit = facts.totem().detection() + untilReset;
-        return Numbers.integer(device.options().get(TIMEOUT)).map(timeout -> Math.min(timeout * 4L / 5, LONGEST_HEARTBEAT) * 3 / 2)
-                .filter(silence -> silence > limit)
+        return Optional.of(QdeviceTimes.of(device).longestSilence())
+                .filter(silence -> silence > limit && device.options().containsKey(TIMEOUT))
                 .map(silence -> Problem.of("With the timeout of %s, qnetd notices a lost node after up to %s; expected at most %s."
                         .formatted(device.name(), Durations.seconds(silence), Durations.seconds(limit)), device.id())
                         .withCase("late-vote").at(TIMEOUT)

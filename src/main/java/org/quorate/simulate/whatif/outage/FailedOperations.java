@@ -28,6 +28,7 @@ import org.quorate.simulate.whatif.state.PathEffects;
 public final class FailedOperations {
 
     private static final String MONITOR = "monitor";
+    private static final long GUEST_MONITOR_INTERVAL = 30_000;
 
     private final Facts facts;
     private final Map<String, String> placement;
@@ -88,7 +89,7 @@ public final class FailedOperations {
             if (interval.isEmpty() || node == null) {
                 continue;
             }
-            switch (running.problem().response(instance, MONITOR, interval.get())) {
+            switch (response(facts, running, instance, interval.get())) {
                 case RECOVERED -> running = running.failing(instance, node, interval.get());
                 case STANDBY -> standby.add(node);
                 case BLOCKED, STOPPED, IGNORED -> fail(Assignment.resource(instance));
@@ -109,7 +110,26 @@ public final class FailedOperations {
 
     /// Returns what follows when the monitor of an instance fails; empty if it has none.
     public static Optional<FailureResponse> monitorResponse(Facts facts, ClusterCondition before, String instance) {
-        return interval(facts, before.paths(), instance).map(interval -> before.running().problem().response(instance, MONITOR, interval));
+        return interval(facts, before.paths(), instance).map(interval -> response(facts, before.running(), instance, interval));
+    }
+
+    private static FailureResponse response(Facts facts, ClusterState running, String instance, long interval) {
+        FailureResponse own = running.problem().response(instance, MONITOR, interval);
+        return own != FailureResponse.IGNORED ? own : guestNode(facts, instance)
+                .map(guest -> running.problem().response(guest, MONITOR, GUEST_MONITOR_INTERVAL)).orElse(own);
+    }
+
+    /// Whether a VM's monitor has `on-fail=ignore`, so that only the connection to its guest node reports a failure.
+    ///
+    /// Source: seen on a cluster with Pacemaker 2.1.5
+    public static boolean isLeftToConnection(Facts facts, ClusterCondition before, String instance) {
+        return guestNode(facts, instance).isPresent() && interval(facts, before.paths(), instance)
+                .filter(interval -> before.running().problem().response(instance, MONITOR, interval) == FailureResponse.IGNORED)
+                .isPresent();
+    }
+
+    private static Optional<String> guestNode(Facts facts, String instance) {
+        return facts.topology().named(Primitive.class, instance).flatMap(Primitive::guestNode);
     }
 
     void cleanUp(String resource) {

@@ -92,7 +92,7 @@ final class Unwatched {
         return silent;
     }
 
-    /// With `on-fail=ignore`, the monitors of the resources on a lost remote node still fail. So do their stops, and the node is fenced.
+    /// With `on-fail=ignore`, the monitors of the resources on a lost remote node still fail, and the node is fenced in the end.
     private boolean isNoticedByResources(ClusterCondition before, String connection) {
         return Reconnection.of(facts, connection).filter(each -> each.onLoss() == Reconnection.Response.IGNORE).isPresent()
                 && before.placement().entrySet().stream()

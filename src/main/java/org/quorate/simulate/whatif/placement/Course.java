@@ -33,6 +33,11 @@ public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> 
         return plan.failures().condition();
     }
 
+    /// Returns a part of the course, in which the cluster acts on other fates.
+    public Course withFates(List<Fate> others) {
+        return new Course(events, plan, fenced, fencedGuests, decision, allFates, others);
+    }
+
     /// The cluster nodes that shut down cleanly.
     Set<String> left() {
         return plan.failures().left();
@@ -55,6 +60,11 @@ public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> 
     public boolean isAlive(String node) {
         Situation situation = plan.situation();
         return !situation.stuck().contains(node) && (!situation.gone().contains(node) || left().contains(node)) && isContainerAlive(node);
+    }
+
+    /// Whether the stop of a VM or container fences its guest node.
+    public boolean isStoppedToFence(String instance) {
+        return fencedGuests.stream().anyMatch(guest -> guest.method() == GuestFencing.Method.STOP && guest.container().equals(instance));
     }
 
     public boolean isContainerAlive(String node) {

@@ -53,6 +53,12 @@ public record Downtime(long typical, long worst, boolean isPartial, long clientW
         return new Downtime(Math.max(0, typical - millis), Math.max(0, worst - millis), isPartial, clientWait);
     }
 
+    /// Adds a second interruption, which begins some ms after the instance runs again. Its clients may still wait by then.
+    Downtime followedBy(Downtime next, long runningTime) {
+        long overlap = Math.max(0, clientWait - runningTime);
+        return new Downtime(typical - overlap + next.typical, worst + next.worst, isPartial || next.isPartial, next.clientWait);
+    }
+
     public Downtime max(Downtime other) {
         long longest = Math.max(typical, other.typical);
         return new Downtime(longest, Math.max(worst, other.worst), isPartial || other.isPartial,

@@ -96,12 +96,14 @@ public final class FencingSteps {
     /// @param priority `priority-fencing-delay`
     private record Delay(long base, String names, long most, long priority) {
 
+        /// The random part counts in full, because every length is equally likely.
         public When after(When start) {
-            return start.plus(priority + (base + most) / 2, priority + most);
+            return start.plus(priority + most, priority + most);
         }
 
         String origin() {
-            return (base > 0 ? "; " + names : "") + (most > base ? "; half of the random delay (pcmk_delay_max)" : "") + (priority > 0 ? "; priority-fencing-delay" : "");
+            return (base > 0 ? "; " + names : "") + (most > base ? "; the longest random delay (pcmk_delay_max)" : "")
+                    + (priority > 0 ? "; priority-fencing-delay" : "");
         }
     }
 

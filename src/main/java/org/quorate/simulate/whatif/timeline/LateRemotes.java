@@ -47,7 +47,7 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
         boolean areLate = course.isMembershipChanged() || course.isStart();
         for (Node lost : Stream.concat(course.plan().lost().stream().filter(_ -> areLate), unmovable).toList()) {
             Reconnection.of(facts, lost.name()).ifPresent(each -> remotes
-                    .add(new Late(lost.name(), each.connection(), Monitor.of(facts.actions(), Optional.of(each.connection())), each)));
+                    .add(new Late(lost.name(), each.connection(), Monitor.ofConnection(facts, Optional.of(each.connection())), each)));
         }
         return new LateRemotes(course, remotes);
     }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.timeline;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Totem;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.Event;
@@ -40,7 +42,7 @@ final class NoticingSteps {
     private static final long SECOND = Timeline.SECOND;
     /// joining and recovery of a membership, beyond token and consensus
     private static final long JOIN = 550;
-    /// A machine that is gone closes no connection: qnetd counts it until heartbeats are missing. Measured with corosync 3.1: 1 to 7 s.
+    /// From the new membership to the vote, if a machine is gone. Measured with corosync 3.1 and the default timeouts: 1 to 7 s.
     private static final long UNTIL_MISSED = 5 * SECOND;
 
     private final Facts facts;
@@ -105,11 +107,13 @@ final class NoticingSteps {
         if (remotes.isEmpty() || course.isStart()) {
             return Optional.empty();
         }
-        Monitor monitor = Monitor.of(facts.actions(), remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
+        Monitor monitor = Monitor.ofConnection(facts, remotes.stream()
+                .flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
                 .filter(primitive -> Operations.of(primitive, "monitor").isPresent()).findFirst());
         List<String> names = remotes.stream().map(Node::name).toList();
         return Optional.of(step(start, monitor.failsAfter(start), remotes.stream().map(Node::element).toList(), () -> new Words(
-                "%s lost: monitor %s + timeout %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval()), Durations.seconds(monitor.timeout())),
+                "%s lost: monitor %s + timeout %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval()),
+                        Durations.seconds(monitor.timeout() + monitor.retry())),
                 connectionLost(names) + ".",
                 monitor.origin()).withMilestone(connectionLost(names))));
     }
@@ -136,7 +140,8 @@ final class NoticingSteps {
         }
         // The monitor of a VM that still runs succeeds; that of its connection fails.
         List<Primitive> watched = failed.stream().filter(primitive -> Operations.of(primitive, "monitor").isPresent())
-                .filter(each -> each.guestNode().isEmpty() || !course.before().paths().failedMonitors().containsKey(each.name())).toList();
+                .filter(each -> each.guestNode().isEmpty() || !course.before().paths().failedMonitors().containsKey(each.name()))
+                .filter(each -> !FailedOperations.isLeftToConnection(facts, course.before(), each.name())).toList();
         List<String> names = (watched.isEmpty() ? failed : watched).stream().map(Primitive::name).toList();
         List<String> guests = failed.stream().flatMap(primitive -> primitive.guestNode().stream()).toList();
         if (watched.isEmpty() && !guests.isEmpty()) {
@@ -187,15 +192,41 @@ final class NoticingSteps {
     }
 
     private TimelineStep quorum(When start, Course course) {
-        boolean device = facts.topology().quorumDevice().isPresent();
+        Optional<QdeviceTimes> device = facts.topology().quorumDevice().map(QdeviceTimes::of);
         boolean isMissed = course.silent().stream().flatMap(name -> facts.nodes().find(name).stream())
                 .anyMatch(node -> node.machine().filter(machine -> !course.plan().failures().outage().works(machine)).isPresent());
-        When end = device ? start.plus(isMissed ? UNTIL_MISSED : SECOND / 2, 30 * SECOND) : start;
+        boolean isSilent = device.isPresent() && (isMissed || losesQnetdClient(course));
+        When answered = device.map(times -> start.plus(isMissed ? UNTIL_MISSED : SECOND / 2, times.syncTimeout())).orElse(start);
+        When end = device.filter(_ -> isSilent).map(times -> When.later(answered, lateVote(start, times, course))).orElse(answered);
         boolean kept = course.plan().isQuorate();
         List<ElementId> none = List.of();
         TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(), none,
-                () -> new Words("quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), device ? "wait for the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", after qnetd detects the loss" : "") : ""));
+                () -> new Words("quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"),
+                        kept ? keeping(course) : losing(course),
+                        device.map(times -> voteOrigin(times, isSilent, end.bound() > answered.bound())).orElse("")));
         return kept == course.hadQuorum() ? step : step.asMilestone(kept ? "The cluster regains quorum" : "The cluster loses quorum");
+    }
+
+    /// Whether a lost cluster node can no longer reach qnetd. Such a node closes no connection.
+    private boolean losesQnetdClient(Course course) {
+        FencingPlan plan = course.plan();
+        BitSet lost = facts.members().numbers(plan.lost().stream().map(Node::name).filter(course.before().up()::contains).toList());
+        lost.andNot(facts.members().toQnetd(plan.membership().up(), plan.failures().outage(), Optional.empty()));
+        return !lost.isEmpty();
+    }
+
+    /// Returns when qnetd has dropped a silent node. Nodes that do not need the vote wait at most for `sync_timeout`.
+    private When lateVote(When start, QdeviceTimes times, Course course) {
+        boolean needsVote = course.plan().partitions().stream().filter(PartitionOutcome::quorate).anyMatch(
+                part -> part.nodes().stream().mapToInt(node -> facts.votes().nodes().getOrDefault(node, 0)).sum() < part.quorum());
+        return needsVote ? new When(times.typicalSilence(), times.longestSilence())
+                : new When(Math.min(times.typicalSilence(), start.typical() + times.syncTimeout()), 0);
+    }
+
+    private static String voteOrigin(QdeviceTimes times, boolean isSilent, boolean isLate) {
+        String worst = isLate ? "1.5 heartbeats of " + Durations.seconds(times.heartbeat())
+                : "sync_timeout " + Durations.seconds(times.syncTimeout());
+        return "wait for the quorum device's vote%s; %s at worst".formatted(isSilent ? ", after qnetd detects the loss" : "", worst);
     }
 
     private static String keeping(Course course) {

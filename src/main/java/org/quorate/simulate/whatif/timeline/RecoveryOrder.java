@@ -26,6 +26,7 @@ import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Awaits;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 
 /// When each action of a recovery begins: once all is over that comes before it. What is independent goes on at the same time.
@@ -216,6 +217,7 @@ final class RecoveryOrder {
 
     /// A resource on a remote or guest node starts once that is connected, and stops before its VM does. If it moves there, it keeps
     /// running until then. A remote node that has lost the holder of its connection executes nothing until it is connected again.
+    /// If the stop of a VM fences its guest node, all that waits for fencing follows that stop.
     ///
     /// Source: lib/pacemaker/pcmk_sched_remote.c (`pcmk__order_remote_connection_actions`)
     private void addNodes(Course course) {
@@ -230,7 +232,9 @@ final class RecoveryOrder {
         }
         for (RecoveryAction bringer : actions) {
             List<RecoveryAction> inside = byPlace.getOrDefault(bringer.name(), List.of());
-            if (bringer.deed() == Deed.STOP) {
+            if (bringer.deed() == Deed.STOP && !bringer.isImplied() && course.isStoppedToFence(bringer.fate().instance())) {
+                link(List.of(bringer), actions, (_, then) -> then.awaits() == Awaits.FENCING || then.awaits() == Awaits.REMOTE_FENCING);
+            } else if (bringer.deed() == Deed.STOP) {
                 link(inside, List.of(bringer), (first, _) -> first.deed() == Deed.STOP);
             } else if (bringer.deed() == Deed.BOOT || bringer.primitive().isRemoteConnection()) {
                 boolean hasLostHolder = bringer.deed() == Deed.START && bringer.fate().from().filter(course::isAlive).isEmpty();

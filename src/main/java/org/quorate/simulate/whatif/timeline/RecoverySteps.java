@@ -12,9 +12,12 @@ import org.quorate.agents.AgentTime;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -108,7 +111,8 @@ final class RecoverySteps {
             actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "migrate_to"),
                     limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
         }
-        if (fate.to().isEmpty() && fate.turn() != Turn.BLOCKED && fate.from().filter(node -> !course.isAlive(node)).isPresent()) {
+        if (fate.to().isEmpty() && fate.turn() != Turn.BLOCKED
+                && (fate.from().filter(node -> !course.isAlive(node)).isPresent() || course.isStoppedToFence(fate.instance()))) {
             actions.add(stop(primitive, fate, course));
         }
         if (starts && !primitive.isFenceDevice()) {
@@ -237,7 +241,7 @@ final class RecoverySteps {
     /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.
     private RecoveryAction stop(Primitive primitive, Fate fate, Course course) {
         boolean machine = OperationTimes.isMachine(facts, primitive);
-        boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
+        boolean runs = !(machine && isOff(primitive, fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
         return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
                 OperationTimes.of(facts, primitive, "stop"), limit(primitive, "stop"))
                 : new RecoveryAction(Deed.STOP, primitive, fate, impliedAwaits(fate, course), 0, 0);
@@ -248,8 +252,15 @@ final class RecoverySteps {
         return facts.actions().timeout(primitive, action).orElse(20 * SECOND);
     }
 
-    private static boolean isFailed(String instance, Course course) {
-        return course.plan().situation().failing().contains(instance) && !course.plan().failures().isForcedToStop(instance);
+    /// A VM also counts as failed if only its guest node has to be fenced. It then still runs.
+    private boolean isOff(Primitive vm, String instance, Course course) {
+        Failures failures = course.plan().failures();
+        if (!course.isStoppedToFence(instance)) {
+            return course.plan().situation().failing().contains(instance) && !failures.isForcedToStop(instance);
+        }
+        List<ElementId> parts = Stream.concat(Stream.of(vm.id(), facts.resources().outermost(vm).id()), vm.machine().stream()).toList();
+        return failures.unstarted().contains(instance) || !parts.stream().allMatch(failures.outage()::works)
+                || course.events().stream().anyMatch(event -> event instanceof Event.Crash crash && parts.contains(crash.part().element()));
     }
 
     private static long limit(List<RecoveryAction> all) {

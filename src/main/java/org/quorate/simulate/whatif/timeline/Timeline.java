@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -55,19 +56,24 @@ public final class Timeline {
         TimeoutSteps timeouts = new TimeoutSteps(facts, course, noticing.end());
         Phase planning = new PlanningSteps(facts).after(timeouts.ready(), course, late);
         RecoverySteps recovery = new RecoverySteps(facts);
-        RecoveryOrder actions = recovery.actions(course);
+        boolean isReversed = ReturnAfterMove.isIn(course);
+        Course outward = isReversed ? ReturnAfterMove.outward(course) : course;
+        RecoveryOrder actions = recovery.actions(outward);
         ReconnectionWaits waits = new ReconnectionWaits(facts, course);
         Transitions.Result transitions =
                 new Transitions(facts, course, new FencingSteps(facts, order), actions, late, waits).run(planning.end());
+        Optional<ReturnAfterMove> back = isReversed ? Optional.of(new ReturnAfterMove(facts, course, actions)) : Optional.empty();
+        Map<String, Downtime> downtimes = waits.withoutServingTime(Downtimes.of(facts, actions, outward, timeouts));
         List<TimelineStep> others = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(),
-                        recovery.steps(actions, course), ClientSteps.after(facts, actions))
+                        recovery.steps(actions, outward), ClientSteps.after(facts, actions),
+                        back.map(ReturnAfterMove::steps).orElse(List.of()))
                 .flatMap(List::stream).map(timeouts::afterAttempts)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         List<TimelineStep> following = new GuestFencingSteps(course.fencedGuests(), others, actions, planning.end()).merged();
         Supplier<String> end = () -> course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 isUnchanged, isStorageUnknown.getAsBoolean());
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course, end)), following.stream()).toList(),
-                waits.withoutServingTime(Downtimes.of(facts, actions, course, timeouts)),
+                back.map(each -> each.addedTo(downtimes, timeouts)).orElse(downtimes),
                 actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
                 transitions.postponed(), PredictedActions.of(course, actions, transitions.fencingWaits()));
     }

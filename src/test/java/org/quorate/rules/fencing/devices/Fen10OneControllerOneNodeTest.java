@@ -47,6 +47,13 @@ class Fen10OneControllerOneNodeTest {
     }
 
     @Test
+    void aResetCableMustBeUsedOnlyByItsOwnNode() {
+        Designs designs = Designs.cluster().nodes(3).fence("cable", "fence_rcd_serial", "node1");
+        RuleVerdict.of(rule, designs).finds(on("cable").ofCase("cable").stating("node2 and node3"));
+        RuleVerdict.of(rule, designs.location("cable", "node3", "-INFINITY")).findsNothing();
+    }
+
+    @Test
     void anAddressForEach() {
         RuleVerdict.of(rule, Designs.cluster().nodes(3).fenceEach()).findsNothing();
     }
