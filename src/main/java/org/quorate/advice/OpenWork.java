@@ -37,7 +37,7 @@ final class OpenWork {
             tasks.add(OutsideTask.before("Buy %s.".formatted(Names.listed(edit.purchases()))));
         }
         for (ManualStep step : edit.manualSteps()) {
-            OutsideTask.When when = step.moment() == Moment.BEFORE ? OutsideTask.When.BEFORE : OutsideTask.When.AFTER;
+            OutsideTask.When when = step.moment() == Moment.AFTER ? OutsideTask.When.AFTER : OutsideTask.When.BEFORE;
             tasks.add(new OutsideTask(step.text(), when, List.of()));
         }
         remarks(edit).forEach(text -> tasks.add(OutsideTask.before(text)));

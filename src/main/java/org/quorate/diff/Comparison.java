@@ -13,7 +13,7 @@ import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.pcs.ManualStep;
+import org.quorate.export.change.SettingProcedure;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.model.Design;
@@ -206,9 +206,9 @@ public final class Comparison {
         return !isSame() && apparent.get().omitsFacts();
     }
 
-    /// Says why the consequences can mislead: a search was cut short, or one of the designs omits facts.
+    /// Says why the consequences can mislead: the impact of a setting is unknown, a search was cut short, or a design omits facts.
     public Optional<String> incompleteness() {
-        List<String> sentences = new ArrayList<>();
+        List<String> sentences = new ArrayList<>(SettingProcedure.unknownImpact(changes).stream().toList());
         if (!cutShort().isEmpty()) {
             sentences.add("The search was cut short for %s. Other cases may be worse.".formatted(Names.listed(cutShort(), 3)));
         }
@@ -288,9 +288,9 @@ public final class Comparison {
         return scripted.script(earlier, later, options);
     }
 
-    /// Returns the work that the script leaves to the administrator, in order.
+    /// Returns the numbered steps of the change; none if its script does everything.
     public List<String> manualSteps() {
-        return scripted.manualSteps().stream().map(ManualStep::timedText).toList();
+        return scripted.steps();
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

@@ -7,9 +7,7 @@ import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
-import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -43,7 +41,7 @@ public final class Hazards {
         hazards.newRoles(old, now);
         hazards.leaving();
         hazards.replicationState();
-        hazards.stops(changes);
+        hazards.stops();
         return List.copyOf(hazards.found);
     }
 
@@ -108,15 +106,12 @@ public final class Hazards {
         return QuorumOutlook.of(Facts.of(topology)).afterLossOf(lost).isQuorate();
     }
 
-    /// The last of them says when.
-    private void stops(List<ObjectChange> changes) {
-        List<String> reasons = new ArrayList<>(CorosyncChange.outages(before, after).stream().map(what -> what + ".").toList());
-        if (changes.stream().anyMatch(Differences::isOfSbd)) {
-            reasons.addFirst("the SBD configuration changes. The change script lists the steps in its header.");
+    private void stops() {
+        CorosyncChange change = CorosyncChange.of(before, after);
+        for (CorosyncChange.Outage outage : change.outages()) {
+            found.add(new Hazard("The cluster must be stopped on all nodes: %s.".formatted(String.join("; ", outage.reasons())),
+                    outage.effect(), List.of(), true));
         }
-        for (int i = 0; i < reasons.size(); i++) {
-            String order = i == reasons.size() - 1 ? ChangeScript.order(before, after, changes).orElse("") : "";
-            found.add(new Hazard("The cluster must be stopped on all nodes: " + reasons.get(i), order, List.of(), true));
-        }
+        change.warnings().forEach(warning -> found.add(new Hazard(warning, "", List.of(), false)));
     }
 }

@@ -83,6 +83,12 @@ public final class ScriptedChange {
     /// Returns the work that the script leaves to the administrator, in order.
     public List<ManualStep> manualSteps() {
         return applied().isEmpty() ? List.of()
-                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), changes);
+                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied());
+    }
+
+    /// The same in words, with the functions of the script between them.
+    List<String> steps() {
+        return applied().isEmpty() ? List.of()
+                : ChangeScript.steps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied());
     }
 }

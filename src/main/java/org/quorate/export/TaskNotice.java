@@ -18,13 +18,7 @@ public final class TaskNotice {
 
     /// Lists the tasks that only `after` has.
     public static List<String> added(Info before, Info after) {
-        return added(before, after, List.of());
-    }
-
-    /// @param shown the texts that the reader gets elsewhere
-    public static List<String> added(Info before, Info after, List<String> shown) {
-        List<OutsideTask> others = after.listedTasks().stream().filter(task -> !shown.contains(task.text())).toList();
-        List<TaskGroup> groups = TaskGroup.added(before, after.withTasks(others));
+        List<TaskGroup> groups = TaskGroup.added(before, after);
         if (groups.isEmpty()) {
             return List.of();
         }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.diff.Comparison;
-import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.CorosyncChange;
@@ -33,10 +32,6 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
     List<Html> section(Optional<String> doubts) {
         List<Html> lines = new ArrayList<>();
         comparison.hazards().forEach(hazard -> lines.add(Html.of("li", hazard.told())));
-        if (comparison.hazards().stream().anyMatch(Hazard::isStop)) {
-            lines.add(Html.of("li", "Start the cluster again after that step. "
-                    + "Until then, services are stopped or, in maintenance mode, not monitored."));
-        }
         lines.add(Html.of("li", moves(),
                 doubts.filter(_ -> comparison.status().isEmpty())
                         .map(" Because of its findings (%s), the running cluster may place resources differently."::formatted)
@@ -53,7 +48,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         Renamed.of(comparison).forEach(renamed -> lines.add(Html.of("li",
                 "%s is renamed to %s. The service is down while the old resource stops and the new one starts.".formatted(renamed.from(),
                         renamed.to()))));
-        if (CorosyncChange.restartsQuorumDevice(comparison.before(), comparison.after())) {
+        if (CorosyncChange.of(comparison.before(), comparison.after()).restartsQuorumDevice()) {
             lines.add(Html.of("li", "The script changes the quorum device while the cluster is running. pcs allows this, although its help "
                     + "requires a stopped cluster. pcs restarts corosync-qdevice on all nodes, "
                     + "and the device's votes are missing during the restart. "
@@ -64,7 +59,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         rewired().ifPresent(text -> lines.add(Html.of("li", text)));
         List<Html> steps = comparison.manualSteps().stream().<Html>map(step -> Html.of("li", step)).toList();
         if (!steps.isEmpty()) {
-            lines.add(Html.of("li", "Manual steps, in this order:", Html.of("ol", steps)));
+            lines.add(Html.of("li", "Steps, in this order:", Html.of("ol", steps)));
         }
         String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
                 comparison.hazards().isEmpty() ? "" : " --allow-unsafe");

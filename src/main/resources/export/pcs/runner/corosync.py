@@ -2,11 +2,11 @@
 import collections
 import re
 
+from cib import read_table
 from masking import printable
 
 LIVE, STOP = "live", "stop"
 MANUAL = "manual: "
-IGNORED = re.compile(r"logging|totem (cluster_uuid|version)$|quorum provider$|node .* (name|nodeid)$")
 # Options that pcs derives itself: the value that their absence means, and the commands that rewrite them
 DERIVED = {
     "quorum device votes": ("", "pcs quorum device "),
@@ -15,22 +15,23 @@ DERIVED = {
 # "pcs quorum device add" removes these options. It needs a stopped cluster if one of the first group is on.
 EXCLUDED_BY_DEVICE = ("quorum auto_tie_breaker", "quorum last_man_standing", "quorum last_man_standing_window")
 DROPPED_BY_DEVICE = (" allow_downscale", " quorum_votes")
-# The first matching pattern applies. Its group is the name that pcs has for the option.
-COMMANDS = [
-    (r"totem (cluster_name|transport)$", STOP, MANUAL),
-    (r"totem knet_compression_(\w+)", LIVE, "pcs cluster config update compression "),
-    (r"totem crypto_(\w+)", LIVE, "pcs cluster config update crypto "),
-    (r"totem (knet_pmtud_interval)", LIVE, "pcs cluster config update transport "),
-    (r"totem (ip_version|link_mode|netmtu)", STOP, "pcs cluster config update transport "),
-    (r"totem interface \d+ (?:knet_)?(\w+)", STOP, "pcs cluster link update %s options "),
-    (r"totem (\w+)$", LIVE, "pcs cluster config update totem "),
-    (r"quorum device net (\w+)", LIVE, "pcs quorum device update model "),
-    (r"quorum device heuristics (\w+)", LIVE, "pcs quorum device update heuristics "),
-    (r"quorum device (\w+)", LIVE, "pcs quorum device update "),
-    (r"quorum (wait_for_all|auto_tie_breaker|last_man_standing(?:_window)?)$", STOP, "pcs quorum update "),
-]
+PROCEDURES = [(re.compile(words[0].replace("/", " ")), words[1], words[3:]) for words in read_table("procedures.txt")]
 
 Change = collections.namedtuple("Change", "when command present")
+
+
+def procedure(key):
+    """Returns the state of the cluster that an option needs, the method of changing it, and its name in pcs."""
+    for pattern, state, method in PROCEDURES:
+        found = pattern.fullmatch(key)
+        if found:
+            return state, method, found.group(found.lastindex or 0)
+    return "stopped", ["edit"], key
+
+
+def is_ignored(key):
+    """pcs numbers the nodes itself."""
+    return procedure(key)[0] == "ignored" or re.fullmatch("node .* nodeid", key)
 
 
 def section_label(parents, name, values):
@@ -66,7 +67,7 @@ def read_conf(path):
     options = {f"{label} {key}": value for label, values in read_sections(path) for key, value in values.items()}
     if options.get("quorum two_node") == "0":
         del options["quorum two_node"]
-    return {key: value for key, value in options.items() if not IGNORED.match(key)}
+    return {key: value for key, value in options.items() if not is_ignored(key)}
 
 
 def take_addresses(options):
@@ -107,11 +108,11 @@ def membership_changes(old, new):
 
 def command_for(key):
     """Returns when an option can be changed, the start of the command, and the name of the option in it."""
-    for pattern, when, command in COMMANDS:
-        found = re.match(pattern, key)
-        if found:
-            return when, command % key.split(" ")[2] if "%s" in command else command, found.group(1)
-    return STOP, MANUAL, key
+    state, method, name = procedure(key)
+    if method[0] != "pcs":
+        return STOP, MANUAL, key
+    words = [key.split(" ")[2] if word == "%s" else word for word in method]
+    return LIVE if state == "running" else STOP, " ".join(words) + " ", name
 
 
 def add_option_change(changes, when, command, assignment, present):
@@ -145,7 +146,8 @@ def is_on(options, key):
 def show_differences(present_file, written_file, add_device_command, *manual_assignments):
     """written_file is what pcs writes for the design; manual_assignments are the values that pcs cannot set."""
     present, written = read_conf(present_file), read_conf(written_file)
-    manual = dict(assignment.split("=", 1) for assignment in manual_assignments if not IGNORED.match(assignment))
+    pairs = [assignment.split("=", 1) for assignment in manual_assignments]
+    manual = {key: value for key, value in pairs if not is_ignored(key)}
     wanted = dict(written, **manual)
     changes = list(membership_changes(take_addresses(present), take_addresses(wanted)))
     has_device, wants_device = [any(map(is_device_option, options)) for options in (present, wanted)]

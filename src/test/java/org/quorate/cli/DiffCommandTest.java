@@ -97,10 +97,18 @@ class DiffCommandTest {
         String text = Files.readString(Path.of(SAMPLE));
         String renumbered = file("ids.yaml", text.replaceFirst("nodeId: 3", "nodeId: 7"));
         assertThat(Answer.to("diff", SAMPLE, renumbered).out()).contains("~ node node3 nodeid: 3 -> 7",
-                "2. Before the script: In corosync.conf on every node");
+                "2. In corosync.conf on every node");
         assertThat(Answer.to("diff", SAMPLE, renumbered, "--format", "pcs", "--allow-unsafe").out())
-                .contains("No commands: pcs does not support", "Manual steps before the script:",
-                        "2. In corosync.conf on every node, set node node3 nodeid to 7 (now 3).");
+                .contains("2. In corosync.conf on every node, set node node3 nodeid to 7 (now 3).").doesNotContain("THIS-FILE");
+    }
+
+    @Test
+    void anUnknownImpactIsNoAllClear() throws IOException {
+        String design = "quorate: 4\ncluster:\n  name: ash\n  nodes: [{node: n1..n3, addresses: ['192.0.2.{n}']}]\n";
+        String tuned = file("tuned.yaml", design + "  corosync: {totem: {window_size: 5}}\n");
+
+        assertThat(Answer.to("diff", file("plain.yaml", design), tuned).out()).startsWith("Review before applying")
+                .contains("does not know the full impact of changing totem window_size").doesNotContain("Nothing gets worse");
     }
 
     @Test

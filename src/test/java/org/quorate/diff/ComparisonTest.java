@@ -151,26 +151,19 @@ class ComparisonTest {
     }
 
     @Test
-    void aStopOfTheClusterSaysWhetherThePushComesBeforeIt() {
+    void fenceDelaysAreInPlaceWhileTwoNodeIsOn() {
         Design without = two().quorum("two_node", "0").design();
         Design delayed = two().property("priority-fencing-delay", "15s").design();
 
-        assertOrder(without, delayed, "Build and push first, and stop the cluster after that: with two_node", "(build push verify back)");
-        assertOrder(delayed, without, "Stop the cluster first, and build and push when it runs again: with two_node", "push verify back)");
-        assertOrder(two().design(), two().resource("web").totem("netmtu", "1400").design(), "Stop the cluster first", "(outage build");
-        assertOrder(without, two().resource("web").totem("netmtu", "1400").design(), "Build and push first", "push outage");
-        assertThat(compared(without, two().design()).hazards()).singleElement().extracting(Hazard::instead).isEqualTo("");
+        assertThat(compared(without, delayed).manualSteps()).first().isEqualTo("Run the change script: build, push.");
+        assertThat(compared(delayed, without).manualSteps()).last().isEqualTo("Run the change script: build, push, verify.");
+        assertThat(compared(two().design(), two().resource("web").totem("netmtu", "1400").design()).script().text())
+                .contains("(outage build");
+        assertThat(compared(without, two().resource("web").totem("netmtu", "1400").design()).script().text()).contains("push outage");
     }
 
     private static Designs two() {
         return Designs.cluster().named("lab").nodes(2).links(1);
-    }
-
-    private void assertOrder(Design before, Design after, String sentence, String functions) {
-        Comparison comparison = compared(before, after);
-
-        assertThat(comparison.hazards().getLast().instead()).startsWith(sentence);
-        assertThat(comparison.script().text()).contains(comparison.hazards().getLast().instead(), functions);
     }
 
     @Test
@@ -179,7 +172,7 @@ class ComparisonTest {
         Design with = cluster().named("shop").sbd().sbdOption("SBD_WATCHDOG_TIMEOUT", "7").design();
 
         assertThat(compared(without, with).hazards())
-                .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD") && hazard.instead().isEmpty());
+                .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD"));
         assertThat(compared(without, with).script().text())
                 .contains("Enable SBD: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
         assertThat(compared(with, without).script().text()).contains("Disable SBD: pcs stonith sbd disable");
@@ -195,7 +188,7 @@ class ComparisonTest {
 
         assertThat(compared(withWatchdogs("20").design(), after).script().text())
                 .containsSubsequence("sbd enable", "cluster start --all", "without it: pcs property set stonith-watchdog-timeout=20\n");
-        assertThat(compared(withWatchdogs("0").design(), after).script().text()).contains("steps before the script")
+        assertThat(compared(withWatchdogs("0").design(), after).script().text()).contains("Change the SBD settings")
                 .doesNotContain("Restore the property");
     }
 

@@ -18,6 +18,7 @@ import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectKey;
+import org.quorate.export.change.SettingProcedure;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
@@ -34,7 +35,6 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private static final int NAMED = 3;
     /// A longer list of causes may not have been narrowed down.
     private static final int MOST_CAUSES = 20;
-    private static final int MOST_STEPS = 10;
 
     void print() {
         if (comparison.isSame()) {
@@ -102,7 +102,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     }
 
     private boolean hidesProblems() {
-        return comparison.omitsFacts() || !consequences(Consequence::isUnchecked).isEmpty();
+        return comparison.omitsFacts() || !consequences(Consequence::isUnchecked).isEmpty()
+                || SettingProcedure.unknownImpact(comparison.changes()).isPresent();
     }
 
     /// Goals are counted apart, because `check` reports all goals with one cause as one finding.
@@ -179,13 +180,9 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     /// Steps are not wrapped, so that their commands can be copied.
     private void manualSteps() {
         List<String> steps = comparison.manualSteps();
-        int shown = out.isVerbose() ? steps.size() : Math.min(steps.size(), MOST_STEPS);
-        heading("Manual steps", steps);
-        for (int i = 0; i < shown; i++) {
+        heading("Steps", steps);
+        for (int i = 0; i < steps.size(); i++) {
             out.unwrapped("  " + (i + 1) + ". ", Style.PLAIN, steps.get(i), "");
-        }
-        if (shown < steps.size()) {
-            out.line(Style.DIM, Count.of(steps.size() - shown, "more step") + " not shown. Use --verbose for details.");
         }
     }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportOptions;
@@ -20,9 +19,6 @@ import org.quorate.model.Topology;
 /// A corosync.conf as names and values: `totem token`, `quorum device net host`, `node node1 ring0_addr`. What the cluster derives
 /// itself, and what is logged, is left out.
 public final class CorosyncValues {
-
-    private static final Pattern IGNORED =
-            Pattern.compile("(logging|totem (cluster_uuid|version)$|quorum provider$|node .* name$).*");
 
     /// These follow from the nodes, or may be unknown to a design without addresses.
     private static final Set<String> DERIVED = Set.of("quorum two_node", "totem cluster_name");
@@ -48,7 +44,7 @@ public final class CorosyncValues {
                 open.getLast().values().put(parts[0].strip(), parts[1].strip());
             }
         }
-        found.keySet().removeIf(name -> IGNORED.matcher(name).matches());
+        found.keySet().removeIf(name -> SettingProcedure.of(name).need() == SettingProcedure.Need.IGNORED);
         found.remove("quorum two_node", "0");
         return found;
     }

@@ -18,12 +18,19 @@ import org.quorate.model.Topology;
 /// Source: sbd 1.5.2 src/sbd.sysconfig; pcs 0.11.5 lib/sbd.py, lib/commands/sbd.py (`enable_sbd`)
 public final class SbdValues {
 
+    /// The section of the timeouts that are written on the disks.
+    public static final String HEADER = "header ";
     private static final String WATCHDOG = "SBD_WATCHDOG_DEV";
     private static final String DEFAULT_WATCHDOG = "/dev/watchdog";
     private static final String TIE_BREAKER = "auto_tie_breaker";
     private static final List<String> SWITCHES = List.of("SBD_DELAY_START", "SBD_PACEMAKER");
 
     private SbdValues() {
+    }
+
+    /// Returns the settings that differ. Enabling or disabling SBD changes at least `disks`.
+    public static List<ValueChange> between(Topology before, Topology after) {
+        return ValueChange.between(ValueKey.byKey(of(before, after).orElse(Map.of())), ValueKey.byKey(of(after, before).orElse(Map.of())));
     }
 
     /// The settings of a topology, without the options that have the same effect in the other one.
@@ -35,6 +42,13 @@ public final class SbdValues {
                 if (!otherSbd.options().containsKey(WATCHDOG) && isWatchdogOfHosts(effective(sbd, WATCHDOG), other, isRunning(topology))) {
                     values.remove(WATCHDOG);
                 }
+                // The files of a cluster may lack the header, and then it is unknown.
+                boolean areComplete = !isRunning(topology) && !isRunning(other);
+                sbd.header().forEach((name, seconds) -> {
+                    if (areComplete || otherSbd.header().containsKey(name)) {
+                        values.put(HEADER + name, seconds.toString());
+                    }
+                });
             });
             values.put("disks", String.join(" ", sbd.disks()));
             return values;

@@ -19,11 +19,12 @@ import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.InitialDefaults;
-import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.RemovedNodes;
+import org.quorate.export.change.SettingProcedure;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.pcs.command.Adapted;
@@ -49,16 +50,11 @@ import org.quorate.model.Value;
 
 /// Writes the change script: the pcs commands that lead from one design to another, followed by the [Runner], which applies them.
 public final class ChangeScript {
-    private static final String VERIFY = "verify";
-    private static final Map<String, String> FUNCTIONS = Map.of("build",
-            "builds new.xml from the current configuration, or from the CIB file that follows, and shows the impact; changes nothing",
-            "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config",
-            VERIFY, "last, after all manual steps: waits for a stable cluster; exits with 1 if a service is unexpectedly down");
     private static final String BACK = "back";
     private static final List<Part> ONLY_LEFTOVERS = List.of(new Part("", "The runner deletes what is left of REMOVED_NODES", List.of()));
 
     private final Design after;
-    private final List<String> tasks;
+    private final List<String> unknownImpact;
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final Renames renames;
@@ -75,8 +71,6 @@ public final class ChangeScript {
     private final List<String> secretParameters;
     private final Optional<JoinText> join;
     private final CorosyncChange corosync;
-    /// empty: the change lacks a stop of the cluster, or a push
-    private final Optional<StopOrder> order;
     private final Secrets secrets;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
@@ -93,18 +87,18 @@ public final class ChangeScript {
         removedNodes = RemovedNodes.between(before.topology(), after.topology());
         this.options = options;
         runner = new RunnerCall(text, options.runner());
+        unknownImpact = SettingProcedure.unknownImpact(changes).stream().toList();
         version = Adapted.of(after, options.target()).version();
         Side old = side(withoutKept);
         Side now = side(after);
         whole = now.plan();
-        corosync = new CorosyncChange(before, after, whole.setup());
+        corosync = new CorosyncChange(before, after, version);
         Map<String, List<String>> joining = corosync.joining();
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, after, joining.keySet()));
         List<Part> first = joining.isEmpty() ? List.of()
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
         List<Part> edits = parts(meanwhile, now, RenamedProperties.between(withoutKept, PacemakerTarget.applied(after, options.target())));
         parts = edits.isEmpty() && !removedNodes.leftovers().isEmpty() ? ONLY_LEFTOVERS : edits;
-        order = parts.isEmpty() ? Optional.empty() : corosync.order(changes);
         stages = new AttributeStages(Facts.of(before.topology()), Facts.of(deployed.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
         secretParameters = Stream.concat(old.secretParameters(), now.secretParameters()).distinct().toList();
@@ -113,8 +107,7 @@ public final class ChangeScript {
         join = joining.isEmpty() ? Optional.empty()
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
         RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
-        manualSteps = new ManualSteps(before, deployed, changes, corosync, () -> !parts.isEmpty(), remotes.all());
-        tasks = TaskNotice.added(before.info(), after.info(), manualSteps.all().stream().map(ManualStep::text).toList());
+        manualSteps = new ManualSteps(before, deployed, corosync, () -> !parts.isEmpty(), remotes.all());
         withheld = withheld(withoutKept, remotes);
     }
 
@@ -157,17 +150,24 @@ public final class ChangeScript {
                 options).render();
     }
 
-    /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
+    /// Returns what [#of] leaves out with the default options.
     public static List<ManualStep> manualSteps(Design before, Design after, List<ObjectChange> changes) {
-        Adapted later = Adapted.of(after, Optional.empty());
-        CorosyncChange corosync = new CorosyncChange(before, after, PcsPlanner.setup(exported(later, after).topology(), later.version()));
-        BooleanSupplier pushes = () -> !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty();
-        return new ManualSteps(before, after, changes, corosync, pushes, remoteNodeSteps(before, after, Optional.empty()).all()).all();
+        return procedure(before, after, changes).manual();
     }
 
-    /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
-    public static Optional<String> order(Design before, Design after, List<ObjectChange> changes) {
-        return new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).order.map(StopOrder::sentence);
+    /// Returns the numbered steps of the header; none if the script does everything.
+    public static List<String> steps(Design before, Design after, List<ObjectChange> changes) {
+        List<ChangeStep> steps = procedure(before, after, changes).all();
+        return steps.stream().anyMatch(step -> step.manual().isPresent()) ? steps.stream().map(ChangeStep::text).toList() : List.of();
+    }
+
+    /// The commands for the CIB take longest, and only changes of other elements, such as node entries, can lack them.
+    private static ManualSteps procedure(Design before, Design after, List<ObjectChange> changes) {
+        List<ObjectChange> ofCib = changes.stream().filter(change -> change.part() == ObjectChange.Part.CIB).toList();
+        BooleanSupplier pushes = () -> ofCib.stream().anyMatch(change -> change.key().type() != ObjectKey.Type.OTHER)
+                || !ofCib.isEmpty() && !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty();
+        return new ManualSteps(before, after, CorosyncChange.of(before, after), pushes,
+                remoteNodeSteps(before, after, Optional.empty()).all());
     }
 
     /// The earlier configuration after the script and its manual steps have stopped what must stop first; empty if nothing must.
@@ -235,9 +235,8 @@ public final class ChangeScript {
     }
 
     private ExportResult render() {
-        List<String> functions = corosync.functionsAround(parts.isEmpty() ? List.of() : List.of("build", "push"),
-                order.filter(StopOrder::pushFirst).isPresent());
-        head(functions);
+        List<String> functions = manualSteps.functions();
+        head();
         if (functions.isEmpty()) {
             text.lines("\ngrep '^#  ' \"$0\"; exit 2");
             return text.result(manualSteps.asLeftOut());
@@ -257,41 +256,15 @@ public final class ChangeScript {
     }
 
     /// What prevents harm comes before the first command.
-    private void head(List<String> functions) {
-        text.title(options.interruptions(), after.info(), "Changes the " + whole.cluster() + " with pcs " + version.number() + ".");
-        new CorosyncText(corosync, text, spelling).writeNotices();
-        manualSteps.write(text, ManualStep.Moment.BEFORE);
-        text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
-        text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
+    private void head() {
+        ChangeHeader header = new ChangeHeader(text, corosync, secrets.names());
+        header.writeTitle(after.info(), "Changes the " + whole.cluster() + " with pcs " + version.number() + ".", options, unknownImpact);
+        header.writeSteps(manualSteps.all());
+        header.writeSettings(ended, kept);
         text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));
-        usage(functions);
-        manualSteps.write(text, ManualStep.Moment.AFTER);
-        text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
-        text.paragraph(parts.isEmpty() ? List.of()
-                : List.of("build keeps other settings that it finds in the cluster, such as standby and bans, and lists those that end."));
-        text.paragraph(options.interruptions().isEmpty() ? List.of()
-                : List.of("The warning above is a prediction from the old version. Only the plan of build knows the cluster as it is."));
         text.paragraph(stages.description());
-        text.paragraph(tasks);
         text.list("Goals (simulated):", options.goals());
         text.errorsAfterChange(options.findings());
-    }
-
-    private void usage(List<String> functions) {
-        if (functions.isEmpty()) {
-            text.lines("#\n#   No commands: pcs does not support any part of this change.");
-            return;
-        }
-        String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
-        boolean needsPcsd = functions.stream().anyMatch(CorosyncText.PURPOSES::containsKey);
-        text.paragraph(needsPcsd ? List.of("pcs must be logged in to pcsd on all cluster nodes. To check that, run:  pcs pcsd status")
-                : List.of());
-        text.paragraph(List.of("Run as root on a cluster node, in this order:"));
-        text.lines("#\n#   " + variables + "bash THIS-FILE FUNCTION\n#");
-        for (String name : functions) {
-            text.line("#   %-9s %s".formatted(name, CorosyncText.PURPOSES.getOrDefault(name, FUNCTIONS.get(name))));
-        }
-        text.line("#   %-9s %s".formatted(VERIFY, FUNCTIONS.get(VERIFY)));
     }
 
     private void variables(List<String> functions) {
@@ -301,7 +274,7 @@ public final class ChangeScript {
         runner.begin();
         runner.variable("CLUSTER", whole.clusterName());
         runner.variable("BUILD", "change");
-        runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.of(VERIFY) : Stream.of(VERIFY, BACK)));
+        runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
         runner.array("SECRETS", secrets.names().stream());
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());

@@ -11,74 +11,127 @@ import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
-import org.quorate.export.change.ObjectChange;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.CorosyncCommands.DeviceSetup;
+import org.quorate.export.pcs.CorosyncCommands.SbdTiming;
 import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Device;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
+import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.QuorumDevice;
 
-/// What lies between two designs in corosync.conf: its values, the quorum device, and the cluster nodes that come and go.
+/// The difference between two designs outside the CIB: corosync.conf with its nodes and quorum device, SBD, and the stops that these need.
 public final class CorosyncChange {
     static final String LIVE = "corosync";
     static final String STOPPED = "outage";
     static final String JOIN = "join";
 
-    private final Design after;
+    private static final String QNETD_PORT = "5403";
+
+    private final Facts before;
+    private final Facts after;
+    private final PcsVersion version;
     private final Optional<Setup> setup;
+    private final Optional<SbdChange> sbd;
     private final CorosyncCommands commands;
+    private final List<ClusterStop> stops;
     private final ClusterStart start;
 
-    /// @param setup of the later design
-    CorosyncChange(Design before, Design after, Optional<Setup> setup) {
-        this.after = after;
-        this.setup = setup;
-        Facts old = Facts.of(before.topology());
-        Facts now = Facts.of(after.topology());
-        Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(before, ExportOptions.DEFAULT).text());
-        Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(after, ExportOptions.DEFAULT).text());
-        Optional<Setup> ofDevice = setup.or(() -> after.topology().quorumDevice()
-                .flatMap(_ -> PcsPlanner.setupByNames(after.topology(), Adapted.of(after, Optional.empty()).version())));
-        DeviceSetup device = new DeviceSetup(ofDevice.flatMap(Setup::device).map(Device::command).orElse(List.of()),
-                ofDevice.map(Setup::byHand).orElse(List.of()));
-        TieBreakerState tieBreaker = TieBreakerState.atStart(old, now);
-        boolean isConfKnown = !have.isEmpty() && !want.isEmpty();
-        commands = isConfKnown ? new CorosyncCommands(have, want, device, tieBreaker)
-                : new CorosyncCommands(members(before, after), members(after, before), device, tieBreaker);
-        // SBD settings are changed manually, so either delay can be in force.
-        start = new ClusterStart(Math.max(old.sbd().startDelay(), now.sbd().startDelay()) / 1000);
+    /// A stop of the whole cluster, in words.
+    ///
+    /// @param reasons the ends of sentences
+    /// @param effect  a sentence on what happens to the resources
+    public record Outage(List<String> reasons, String effect) {
     }
 
-    private static CorosyncChange of(Design before, Design after) {
-        return new CorosyncChange(before, after, Optional.empty());
+    /// @param version of pcs
+    CorosyncChange(Design earlier, Design later, PcsVersion version) {
+        this.version = version;
+        before = Facts.of(earlier.topology());
+        after = Facts.of(later.topology());
+        boolean hasSetup = later.topology().quorumDevice().isPresent() || after.sbd().isRunning();
+        setup = hasSetup ? PcsPlanner.setupByNames(later.topology(), version) : Optional.empty();
+        sbd = SbdChange.between(before, after, setup.flatMap(Setup::sbd));
+        Map<String, String> have = CorosyncValues.of(new CorosyncExporter().export(earlier, ExportOptions.DEFAULT).text());
+        Map<String, String> want = CorosyncValues.of(new CorosyncExporter().export(later, ExportOptions.DEFAULT).text());
+        if (have.isEmpty() || want.isEmpty()) {
+            have = members(earlier, later);
+            want = members(later, earlier);
+        }
+        // pcs refuses to remove the tie breaker until SBD has changed.
+        if (sbd.isPresent() && before.sbd().isWithoutDisks() && !want.containsKey("quorum " + TieBreakerState.OPTION)) {
+            have.remove("quorum " + TieBreakerState.OPTION);
+        }
+        DeviceSetup device = new DeviceSetup(setup.flatMap(Setup::device).map(Device::command).orElse(List.of()),
+                setup.map(Setup::byHand).orElse(List.of()));
+        SbdTiming timing = sbd.filter(change -> !change.isRemoval())
+                .map(change -> change.precedesJoin() ? SbdTiming.BEFORE_JOIN : SbdTiming.AFTER_JOIN).orElse(SbdTiming.NOT_BEFORE_PUSH);
+        commands = new CorosyncCommands(have, want, device, TieBreakerState.atStart(before, after, sbd.isPresent()), timing);
+        stops = ClusterStop.of(commands, sbd);
+        // Either delay can be in force at a start.
+        start = new ClusterStart(Math.max(before.sbd().startDelay(), after.sbd().startDelay()) / 1000);
+    }
+
+    public static CorosyncChange of(Design before, Design after) {
+        return new CorosyncChange(before, after, Adapted.of(after, Optional.empty()).version());
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
     ///
     /// Source: pcs 0.11 lib/corosync/config_facade.py (`update_quorum_device`), lib/env.py (`_push_corosync_conf_live`)
-    public static boolean restartsQuorumDevice(Design before, Design after) {
-        return of(before, after).commands().stream().anyMatch(command -> command.calls("quorum", "device", "update"));
+    public boolean restartsQuorumDevice() {
+        return commands().stream().anyMatch(command -> command.calls("quorum", "device", "update"));
     }
 
-    /// Changes of corosync.conf that a running cluster does not take, in words.
-    public static List<String> outages(Design before, Design after) {
-        return of(before, after).commands.reasonsToStop();
+    public List<Outage> outages() {
+        return stops.stream().map(stop -> new Outage(stop.reasons(), stop.function().isPresent() && keepsResourcesRunning()
+                ? "Maintenance mode keeps the resources running, unmonitored." : "All resources stop.")).toList();
+    }
+
+    /// Returns the risks that a stop has apart from the interruption, a sentence or two each.
+    ///
+    /// Source: Pacemaker Administration, "Detach and Reattach"
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(rename().flatMap(RenameSteps::risk).stream().toList());
+        if (keepsResourcesRunning() && !before.remotes().isEmpty()) {
+            warnings.add("Pacemaker's manual forbids a stop in maintenance mode with remote or guest nodes. "
+                    + "To follow it, disable their connections and VMs before the stop, and enable them afterwards.");
+        }
+        return warnings;
+    }
+
+    List<ClusterStop> stops() {
+        return stops;
+    }
+
+    /// Whether a function of the script stops the cluster in maintenance mode. DLM does not survive a stop of Corosync.
+    boolean keepsResourcesRunning() {
+        return !stops.isEmpty() && !leavesClusterStopped() && before.resources().clusterStorage().findAny().isEmpty();
+    }
+
+    /// Whether manual steps follow the function that stops the cluster, and start it again.
+    boolean leavesClusterStopped() {
+        return !stops.isEmpty() && stops.getFirst().isManual();
     }
 
     boolean joinsStopped() {
         return commands.joinsStopped();
     }
 
-    /// Whether the nodes change to an odd number, and corosync.conf is left with the tie breaker that pcs has set for an even one.
+    /// Whether corosync.conf is left with the tie breaker that pcs has set for watchdog-only SBD, although nothing needs it any more.
     boolean leavesTieBreakerBehind() {
-        return commands.keepsTieBreakerOfPcs() && after.topology().all(ClusterNode.class).count() % 2 == 1;
+        return commands.keepsTieBreakerOfPcs() && !TieBreakerState.isRequired(after);
+    }
+
+    Optional<RenameSteps> rename() {
+        return commands().stream().anyMatch(Command::renamesCluster)
+                ? Optional.of(new RenameSteps(before.topology(), after.topology().cluster().name())) : Optional.empty();
     }
 
     /// The quorum device of the later design.
@@ -86,18 +139,36 @@ public final class CorosyncChange {
         return after.topology().quorumDevice();
     }
 
-    /// Whether a function of the script adds the quorum device.
+    String qnetdPort() {
+        return device().map(device -> device.net().get("port")).orElse(QNETD_PORT);
+    }
+
+    Optional<List<String>> deviceAfterRename() {
+        return commands.deviceAfterRename();
+    }
+
+    boolean hasNewQnetdHost() {
+        boolean addsDevice = deviceAfterRename().isPresent() || commands().stream().anyMatch(command -> command.calls("quorum", "device",
+                "add"));
+        return addsDevice && !before.topology().quorumDevice().flatMap(QuorumDevice::host).equals(device().flatMap(QuorumDevice::host));
+    }
+
+    /// Whether a function of the script adds the quorum device, or stops the cluster so that a manual step can add it.
     boolean addsDevice(String function) {
-        return commandsOf(function).stream().anyMatch(command -> command.calls("quorum", "device", "add"));
+        return commandsOf(function).stream().anyMatch(command -> command.calls("quorum", "device", "add"))
+                || !function.equals(LIVE) && deviceAfterRename().isPresent();
     }
 
     List<Command> commands() {
         return commands.commands();
     }
 
-    /// The commands that a function of the script runs.
+    /// The commands that a function of the script runs, apart from those that add nodes.
     List<Command> commandsOf(String function) {
-        return commands().stream().filter(command -> !command.byHand() && function.equals(command.live() ? LIVE : STOPPED)).toList();
+        if (function.equals(LIVE)) {
+            return commands().stream().filter(Command::live).toList();
+        }
+        return function.equals(joinsStopped() ? JOIN : STOPPED) ? commands.stoppedCommands() : List.of();
     }
 
     Map<String, Set<String>> options() {
@@ -108,9 +179,15 @@ public final class CorosyncChange {
         return commands.joining();
     }
 
-    /// The SBD setup of the later design.
-    Optional<PcsPlan.Watchdogs> sbd() {
-        return setup.flatMap(Setup::sbd);
+    /// Returns empty if SBD stays as it is.
+    Optional<SbdChange> sbd() {
+        return sbd;
+    }
+
+    /// The SBD setup that is in force when the new nodes join.
+    Optional<PcsPlan.Watchdogs> sbdOfNewNodes() {
+        boolean isEarlier = sbd.filter(change -> !change.precedesJoin()).isPresent();
+        return (isEarlier ? PcsPlanner.setupByNames(before.topology(), version) : setup).flatMap(Setup::sbd);
     }
 
     ClusterStart start() {
@@ -119,30 +196,6 @@ public final class CorosyncChange {
 
     boolean staysInMaintenance() {
         return after.topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
-    }
-
-    /// Empty where nothing needs a stop of the cluster.
-    Optional<StopOrder> order(List<ObjectChange> changes) {
-        return StopOrder.of(commands(), changes, !joining().isEmpty());
-    }
-
-    /// All functions of the script, in their order.
-    ///
-    /// @param pushing those that change the CIB
-    List<String> functionsAround(List<String> pushing, boolean pushFirst) {
-        List<String> functions = new ArrayList<>();
-        if (!commandsOf(LIVE).isEmpty()) {
-            functions.add(LIVE);
-        }
-        int afterLive = functions.size();
-        if (!joining().isEmpty()) {
-            functions.add(JOIN);
-        }
-        functions.addAll(pushing);
-        if (!commandsOf(STOPPED).isEmpty()) {
-            functions.add(pushFirst ? functions.size() : afterLive, STOPPED);
-        }
-        return functions;
     }
 
     /// Where a corosync.conf is not known, who comes and goes still is, and so are the values that the designs specify.

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.corosync.PcsDefaults;
-import org.quorate.export.pcs.command.SetupWords;
+import org.quorate.export.change.SettingProcedure;
+import org.quorate.export.change.SettingProcedure.Method;
+import org.quorate.export.change.SettingProcedure.Need;
 
-/// Changes of a corosync.conf as pcs's commands. The guarded script has the same in `corosync.py`; a test holds the two together.
+/// Changes of a corosync.conf as pcs's commands. The guarded script lists the same in `corosync.py`; a test holds the two together.
 ///
 /// Source: tried on a running cluster with pcs 0.11.5
 final class CorosyncCommands {
@@ -28,7 +30,7 @@ final class CorosyncCommands {
     private static final String TWO_NODE = "quorum two_node";
     private static final String VOTES = "quorum device votes";
     private static final String DEVICE = "quorum device ";
-    private static final String QNETD_HOST = DEVICE + "net host";
+    private static final String RENAME_REASON = "the cluster is renamed";
     private static final String TIE_BREAKER = "quorum " + TieBreakerState.OPTION;
     /// `quorum device add` removes these, and needs a stopped cluster if one is on.
     private static final List<String> EXCLUDED_BY_DEVICE =
@@ -45,6 +47,8 @@ final class CorosyncCommands {
     /// follows the commands
     private TieBreakerState tieBreaker;
     private boolean joinsStopped;
+    private boolean joinsForTieBreaker;
+    private final boolean addsDeviceAfterRename;
 
     /// How the wanted quorum device is added.
     ///
@@ -75,41 +79,28 @@ final class CorosyncCommands {
             return !byHand && Collections.indexOfSubList(words, List.of(subcommand)) == 0;
         }
 
+        boolean renamesCluster() {
+            return byHand && isRename(words.getFirst().split("=", 2)[0]);
+        }
+
         boolean setsTwoNode(String value) {
             return words.contains(TWO_NODE + "=" + value);
         }
     }
 
-    /// @param stops whether the cluster has to be stopped for it
-    /// @param words that come before `NAME=VALUE`; none: by hand
-    private record Form(Pattern name, boolean stops, List<String> words) {
-        private static Form of(String name, boolean stops, String words) {
-            return new Form(Pattern.compile(name), stops, words.isEmpty() ? List.of() : List.of(words.split(" ")));
-        }
+    /// How SBD changes at the stop of the cluster.
+    enum SbdTiming {
+        NOT_BEFORE_PUSH, BEFORE_JOIN, AFTER_JOIN
     }
-
-    private static final List<Form> FORMS = List.of(Form.of("totem (cluster_name|transport)", true, ""),
-            Form.of("totem knet_compression_(\\w+)", false, "cluster config update compression"),
-            Form.of("totem crypto_(\\w+)", false, "cluster config update crypto"),
-            Form.of("totem (knet_pmtud_interval)", false, "cluster config update transport"),
-            // pcs changes link_mode in a running cluster, but Corosync reads it only at its start (3.1.9 exec/totemknet.c)
-            Form.of("totem (ip_version|link_mode|netmtu)", true, "cluster config update transport"),
-            Form.of("totem interface \\d+ (?:knet_)?(\\w+)", true, "cluster link update %s options"),
-            Form.of("totem (" + String.join("|", SetupWords.TOTEM) + ")", false, "cluster config update totem"),
-            Form.of("quorum device net (\\w+)", false, "quorum device update model"),
-            Form.of("quorum device heuristics (\\w+)", false, "quorum device update heuristics"),
-            Form.of("quorum device (\\w+)", false, "quorum device update"),
-            Form.of("quorum (" + String.join("|", SetupWords.QUORUM) + ")", true, "quorum update"),
-            Form.of("(.*)", true, ""));
 
     /// @param have   names and values of the present file
     /// @param want   those of the wanted one
     /// @param device the command that adds the wanted quorum device
     CorosyncCommands(Map<String, String> have, Map<String, String> want, List<String> device) {
-        this(have, want, new DeviceSetup(device, List.of()), TieBreakerState.WITHOUT_SBD);
+        this(have, want, new DeviceSetup(device, List.of()), TieBreakerState.WITHOUT_SBD, SbdTiming.NOT_BEFORE_PUSH);
     }
 
-    CorosyncCommands(Map<String, String> have, Map<String, String> want, DeviceSetup device, TieBreakerState atStart) {
+    CorosyncCommands(Map<String, String> have, Map<String, String> want, DeviceSetup device, TieBreakerState atStart, SbdTiming sbd) {
         this.have = new TreeMap<>(have);
         this.want = new TreeMap<>(want);
         this.device = device;
@@ -120,7 +111,10 @@ final class CorosyncCommands {
         boolean has = hasDevice(want);
         findMembers(old, nodes);
         int staying = old.size() - leaving.size();
-        boolean addsDevice = has && !had && !device.command().isEmpty();
+        boolean canAddDevice = has && !device.command().isEmpty();
+        addsDeviceAfterRename = canAddDevice && differing().anyMatch(CorosyncCommands::isRename);
+        boolean replacesDevice = canAddDevice && had && differing().anyMatch(name -> SettingProcedure.of(name).method() == Method.REPLACE);
+        boolean addsDevice = canAddDevice && !had && !addsDeviceAfterRename;
         // With its device, a cluster with SBD lets nodes go while it runs.
         boolean addsDeviceFirst = addsDevice && tieBreaker.countsNodes(false);
         if (addsDeviceFirst) {
@@ -128,26 +122,66 @@ final class CorosyncCommands {
         }
         removeNodes(staying, had || addsDeviceFirst && commands.getLast().live());
         links(old, nodes);
-        if (addsDevice && !addsDeviceFirst) {
+        if (addsDeviceAfterRename) {
+            // The certificates contain the name. The device goes only after the stop, so that quorum never lacks its votes.
+            if (had) {
+                commands.add(new Command(false, false, List.of("quorum", "device", "remove"), "there", Optional.of(RENAME_REASON)));
+            }
+            dropWhatTheDeviceReplaces();
+            had = false;
+        } else if (addsDevice && !addsDeviceFirst) {
             addDevice();
         } else if (had && !has) {
             removeDevice(staying);
-        } else if (had && !device.command().isEmpty() && !Objects.equals(have.get(QNETD_HOST), want.get(QNETD_HOST))) {
-            // Only `quorum device add` exchanges certificates with another qnetd host.
+        } else if (replacesDevice) {
             removeDevice(staying);
             addDevice();
-            this.have.keySet().removeIf(name -> name.startsWith(DEVICE));
             had = false;
             addsDevice = true;
         }
-        planJoining(staying, has && (had || addsDevice));
+        planJoining(staying, has && (had || addsDevice) || sbd == SbdTiming.BEFORE_JOIN);
         values(had, has);
-        derived(VOTES, "", runs("quorum", "device"), "ffsplit".equals(want.get("quorum device net algorithm")) ? "1" : "");
+        derived(VOTES, "", addsDeviceAfterRename || runs("quorum", "device"), "ffsplit".equals(want.get("quorum device net algorithm"))
+                ? "1" : "");
         // The tie breaker that pcs has set displaces two_node.
         if (!tieBreaker.isOn() || isOn(want, TIE_BREAKER)) {
             boolean two = PcsDefaults.twoNode(nodes.size(), Map.of(TieBreakerState.OPTION, want.getOrDefault(TIE_BREAKER, "0")), has);
-            derived(TWO_NODE, "0", !joining.isEmpty() || runs("cluster", "node") || runs("quorum"), two ? "1" : "0");
+            boolean isRewritten = addsDeviceAfterRename || !joining.isEmpty() || runs("cluster", "node") || runs("quorum");
+            derived(TWO_NODE, "0", isRewritten, two ? "1" : "0");
         }
+        // What must follow the new nodes in a stopped cluster would otherwise need a second stop.
+        boolean hasLaterWork = sbd == SbdTiming.AFTER_JOIN || setsTieBreaker() || commands.stream().anyMatch(Command::byHand);
+        boolean stopsFirst = isNeededByNewNodes() || sbd == SbdTiming.AFTER_JOIN && !stoppedCommands().isEmpty();
+        joinsStopped = joinsForTieBreaker || !joining.isEmpty() && stopsFirst && hasLaterWork && sbd != SbdTiming.BEFORE_JOIN;
+    }
+
+    /// The settings that the two files do not have in common.
+    private Stream<String> differing() {
+        return Sets.union(have.keySet(), want.keySet()).stream().filter(name -> !Objects.equals(have.get(name), want.get(name))).sorted();
+    }
+
+    private static boolean isRename(String setting) {
+        return SettingProcedure.of(setting).method() == Method.RENAME;
+    }
+
+    /// The pcs commands that need a stopped cluster.
+    List<Command> stoppedCommands() {
+        return commands.stream().filter(command -> !command.live() && !command.byHand()).toList();
+    }
+
+    boolean setsTieBreaker() {
+        return stoppedCommands().stream().anyMatch(command -> command.words().contains(TieBreakerState.OPTION + "=1"));
+    }
+
+    /// Whether new nodes need the commands of the stopped cluster. A tie breaker alone must wait for them instead.
+    boolean isNeededByNewNodes() {
+        boolean setsOnlyQuorum = stoppedCommands().stream().allMatch(command -> command.calls("quorum", "update"));
+        return !stoppedCommands().isEmpty() && !(setsOnlyQuorum && setsTieBreaker());
+    }
+
+    /// Returns the command that adds the quorum device, if it must wait for the new name of the cluster.
+    Optional<List<String>> deviceAfterRename() {
+        return Optional.of(device.command()).filter(_ -> addsDeviceAfterRename);
     }
 
     private static boolean isOn(Map<String, String> conf, String name) {
@@ -160,8 +194,12 @@ final class CorosyncCommands {
                 .map(CorosyncCommands::own).toList();
         String reason = "the quorum device replaces %s, which pcs removes only in a stopped cluster".formatted(String.join(", ", excluded));
         commands.add(new Command(excluded.isEmpty(), false, device.command(), "not there", Optional.of(reason)));
-        have.keySet().removeIf(
-                name -> EXCLUDED_BY_DEVICE.contains(name) || name.equals("quorum allow_downscale") || name.endsWith(" quorum_votes"));
+        dropWhatTheDeviceReplaces();
+    }
+
+    private void dropWhatTheDeviceReplaces() {
+        have.keySet().removeIf(name -> EXCLUDED_BY_DEVICE.contains(name) || name.equals("quorum allow_downscale")
+                || name.endsWith(" quorum_votes") || name.startsWith(DEVICE));
         tieBreaker = tieBreaker.turned(false);
     }
 
@@ -205,23 +243,21 @@ final class CorosyncCommands {
 
     /// pcs adds one node at a time. Setting the tie breaker beforehand is no way out: Corosync reads it at its start, and ignores it if
     /// the number of nodes is odd then.
-    private void planJoining(int staying, boolean hasDevice) {
+    ///
+    /// @param isExempt whether the cluster has a quorum device or SBD disks by then
+    private void planJoining(int staying, boolean isExempt) {
         if (isOn(have, TIE_BREAKER) && !isOn(want, TIE_BREAKER)) {
             tieBreaker = tieBreaker.turned(false);
         }
         boolean passesEvenNumber = joining.size() > 1 || joining.size() == 1 && staying % 2 == 1;
-        joinsStopped = passesEvenNumber && tieBreaker.countsNodes(hasDevice);
-        if (joinsStopped) {
+        joinsForTieBreaker = passesEvenNumber && tieBreaker.countsNodes(isExempt);
+        if (joinsForTieBreaker) {
             setByPcs();
         }
     }
 
     private void values(boolean hadDevice, boolean hasDevice) {
-        Set<String> names = new TreeSet<>(have.keySet());
-        names.addAll(want.keySet());
-        names.removeAll(Set.of(TWO_NODE, VOTES));
-        names.removeIf(name -> Objects.equals(have.get(name), want.get(name)));
-        for (String name : names) {
+        for (String name : differing().filter(each -> !each.equals(TWO_NODE) && !each.equals(VOTES)).toList()) {
             if (hadDevice == hasDevice || !name.startsWith(DEVICE)) {
                 value(name);
             } else if (hasDevice && device.lacks(name)) {
@@ -230,7 +266,7 @@ final class CorosyncCommands {
         }
     }
 
-    /// Why the cluster must be stopped on all nodes, once for each stop that a command or the new nodes need.
+    /// Why the cluster must be stopped on all nodes, for each command that needs it, and for the new nodes.
     List<String> reasonsToStop() {
         List<String> reasons = new ArrayList<>();
         for (Command command : commands()) {
@@ -238,14 +274,14 @@ final class CorosyncCommands {
                 reasons.add(command.reason().orElse("%s (now %s)".formatted(String.join(" ", command.words()), command.now())));
             }
         }
-        if (joinsStopped) {
+        if (joinsForTieBreaker) {
             String names = String.join(", ", joining.keySet());
             reasons.add(TIE_BREAKER_REASON.formatted(names + (joining.size() == 1 ? " joins" : " join, one at a time")));
         }
-        return reasons;
+        return reasons.stream().distinct().toList();
     }
 
-    /// Whether the new nodes can be added only while the cluster is stopped.
+    /// Whether the new nodes are added while the cluster is stopped.
     boolean joinsStopped() {
         return joinsStopped;
     }
@@ -258,8 +294,7 @@ final class CorosyncCommands {
     /// The options that differ, by their own names as lines of the file have them, with all values that the two give to that name.
     Map<String, Set<String>> options() {
         Map<String, Set<String>> options = new TreeMap<>();
-        Stream.of(have, want).flatMap(side -> side.keySet().stream()).filter(name -> !Objects.equals(have.get(name), want.get(name)))
-                .filter(name -> !name.startsWith("node ") && !name.equals(TWO_NODE) && !name.equals(VOTES)).map(CorosyncCommands::own)
+        differing().filter(name -> !name.startsWith("node ") && !name.equals(TWO_NODE) && !name.equals(VOTES)).map(CorosyncCommands::own)
                 .filter(name -> name.matches("\\w+")).forEach(name -> options.put(name, new TreeSet<>()));
         Stream.of(have, want).forEach(side -> side.forEach((name, value) -> Optional.ofNullable(options.get(own(name)))
                 .ifPresent(values -> values.add(value))));
@@ -302,19 +337,25 @@ final class CorosyncCommands {
     }
 
     private void value(String name) {
-        Form form = FORMS.stream().filter(each -> each.name().matcher(name).matches()).findFirst().orElseThrow();
-        Matcher matcher = form.name().matcher(name);
-        String pair = (matcher.matches() ? matcher.group(1) : name) + "=" + want.getOrDefault(name, "");
-        List<String> words = form.words().stream().map(word -> word.equals("%s") ? name.split(" ")[2] : word).toList();
+        SettingProcedure procedure = SettingProcedure.of(name);
+        String value = want.getOrDefault(name, "");
         String now = have.getOrDefault(name, "not set");
+        // An older pcs lacks some options of the quorum device.
+        if (procedure.method() != Method.PCS || name.startsWith(DEVICE) && device.byHand().contains(name + "=" + value)) {
+            Optional<String> reason = Optional.of(RENAME_REASON).filter(_ -> isRename(name));
+            commands.add(new Command(false, true, List.of(name + "=" + value), now, reason));
+            return;
+        }
+        boolean isLive = procedure.need() == Need.RUNNING;
+        List<String> words = procedure.command();
         // pcs judges the options of a section together: a cipher needs its hash, a window its last man standing
-        if (!words.isEmpty() && !commands.isEmpty() && commands.getLast().live() != form.stops()
+        if (!commands.isEmpty() && commands.getLast().live() == isLive
                 && commands.getLast().words().stream().takeWhile(word -> !word.contains("=")).toList().equals(words)) {
             Command begun = commands.removeLast();
             words = begun.words();
             now = begun.now() + ", " + now;
         }
-        commands.add(new Command(!form.stops(), words.isEmpty(), Stream.concat(words.stream(), Stream.of(pair)).toList(), now));
+        commands.add(new Command(isLive, false, Stream.concat(words.stream(), Stream.of(procedure.option() + "=" + value)).toList(), now));
     }
 
     /// by node and link, taken out of the rest

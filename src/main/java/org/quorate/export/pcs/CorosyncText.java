@@ -1,14 +1,11 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.CorosyncChange.JOIN;
 import static org.quorate.export.pcs.CorosyncChange.LIVE;
 import static org.quorate.export.pcs.CorosyncChange.STOPPED;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.quorate.export.pcs.CorosyncCommands.Command;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -19,59 +16,7 @@ import org.quorate.model.QuorumDevice;
 ///
 /// The pcs commands of each stand in a function of their own, so that the runner can rehearse them before the first change.
 record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
-    static final Map<String, String> PURPOSES = Map.of(LIVE, "changes corosync.conf while the cluster runs",
-            STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
-            JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push");
-
     static final String WHY_FORCED = "pcs needs --force, because it cannot read the CIB of a stopped cluster.";
-    private static final String QNETD_PORT = "5403";
-
-    /// For the header, before the list of functions.
-    void writeNotices() {
-        if (change.joinsStopped()) {
-            text.paragraph(List.of("join stops the cluster on all nodes, because watchdog-only SBD needs auto_tie_breaker for an even "
-                    + "number of nodes."));
-        }
-        text.list("Prepare the hosts first:", preparation());
-        if (change.leavesTieBreakerBehind() && !change.joinsStopped()) {
-            text.paragraph(List.of("pcs leaves auto_tie_breaker in corosync.conf, although an odd number of nodes does not need it.",
-                    "When the cluster is next stopped, run:  pcs quorum update auto_tie_breaker="));
-        }
-    }
-
-    private List<String> preparation() {
-        List<String> steps = new ArrayList<>();
-        List<String> hosts = new ArrayList<>(change.joining().keySet());
-        boolean addsDevice = change.addsDevice(LIVE) || change.addsDevice(STOPPED);
-        if (!hosts.isEmpty()) {
-            String packages = "pacemaker, corosync, pcs" + (change.sbd().isPresent() ? ", sbd" : "")
-                    + (change.device().isPresent() ? ", corosync-qdevice" : "");
-            steps.add("On %s, install %s and the agents. Start pcsd, and open the cluster's ports."
-                    .formatted(String.join(", ", hosts), packages));
-            steps.add(FormingText.DEFAULT_CLUSTER_NOTICE);
-        }
-        if (addsDevice) {
-            steps.add("On every cluster node, install corosync-qdevice.");
-            steps.add("On %s, install corosync-qnetd and pcs. Start pcsd, and open the TCP ports 2224 and %s."
-                    .formatted(qnetdHost().orElseThrow(), qnetdPort()));
-            steps.add("Unless qnetd already runs there, run:  pcs qdevice setup model net --enable --start");
-        }
-        if (addsDevice || !hosts.isEmpty()) {
-            qnetdHost().ifPresent(hosts::add);
-            steps.add("On %s, set the password of hacluster. The script reads it from HACLUSTER_PASSWORD, or asks for it."
-                    .formatted(String.join(", ", hosts)));
-            steps.add("The host script checks the hosts:  quorate export DESIGN --format hosts");
-        }
-        return steps;
-    }
-
-    private Optional<String> qnetdHost() {
-        return change.device().flatMap(QuorumDevice::host);
-    }
-
-    private String qnetdPort() {
-        return change.device().map(device -> device.net().get("port")).orElse(QNETD_PORT);
-    }
 
     void write() {
         if (!change.commandsOf(LIVE).isEmpty()) {
@@ -84,8 +29,6 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         }
         if (!change.commandsOf(STOPPED).isEmpty()) {
             begin(STOPPED);
-            vacate(STOPPED);
-            text.inside(List.of("forget_departed_before_outage"));
             whileStopped(STOPPED);
             text.line("}");
         }
@@ -100,11 +43,15 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     private void begin(String function) {
         text.function(commandsOf(function), () -> change.commandsOf(function).forEach(this::write));
         text.lines("\n" + function + "() {");
-        change.options().forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
+        requireUntouched();
         checks(function, change.addsDevice(function), function.equals(STOPPED));
     }
 
-    private void write(Command command) {
+    void requireUntouched() {
+        change.options().forEach((name, values) -> text.inside(spelling.command("untouched " + name, List.copyOf(values))));
+    }
+
+    void write(Command command) {
         boolean isForced = !command.live() && command.calls("cluster", "link", "add");
         if (isForced) {
             text.line(INDENTATION + "# " + WHY_FORCED);
@@ -120,9 +67,10 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     /// @param isStopped  whether the commands meet a stopped cluster
     void checks(String function, boolean needsQnetd, boolean isStopped) {
         text.inside(List.of("require_cluster_nodes"));
-        qnetdHost().filter(_ -> needsQnetd).ifPresent(host -> text.inside(spelling.command("require_qnetd", List.of(host, qnetdPort()))));
+        change.device().flatMap(QuorumDevice::host).filter(_ -> needsQnetd)
+                .ifPresent(host -> text.inside(spelling.command("require_qnetd", List.of(host, change.qnetdPort()))));
         text.inside(List.of("rehearse %s %s".formatted(commandsOf(function), isStopped ? "stopped" : "running")));
-        if (isStopped && !change.staysInMaintenance()) {
+        if (isStopped && change.keepsResourcesRunning() && !change.staysInMaintenance()) {
             text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
         }
     }
@@ -143,10 +91,18 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         text.line(INDENTATION + "if_stopped " + ShellQuoting.word(message));
     }
 
-    /// Runs the commands of a function in a stopped cluster. Maintenance mode keeps the resources running.
+    /// Runs the commands of a function in a stopped cluster.
     void whileStopped(String function) {
+        vacate(function);
+        text.inside(List.of("forget_departed_before_outage"));
         String endMaintenance = "pcs property set maintenance-mode=";
         String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();
+        if (!change.keepsResourcesRunning()) {
+            ifStopped(restart);
+            text.inside(List.of("pcs cluster stop --all", commandsOf(function), change.leavesClusterStopped()
+                    ? "echo 'The cluster is stopped. Continue with the next numbered step.'" : change.start().allNodes()));
+            return;
+        }
         ifStopped(restart + (change.staysInMaintenance() ? "" : "; " + endMaintenance));
         if (!change.staysInMaintenance()) {
             text.line(INDENTATION + "if [[ $found ]]; then if_stopped " + ShellQuoting.word(restart) + "; fi");

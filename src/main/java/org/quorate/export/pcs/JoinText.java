@@ -43,6 +43,9 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
         text.lines("\n" + JOIN + "() {");
         change.joining().forEach((name, addresses) -> text.inside(spelling.command("log_in", List.of(name, "addr=" + addresses
                 .getFirst()))));
+        if (!change.commandsOf(JOIN).isEmpty()) {
+            corosync.requireUntouched();
+        }
         corosync.checks(JOIN, true, change.joinsStopped());
         text.line(INDENTATION + "prepare_for_joining");
         if (change.joinsStopped()) {
@@ -55,6 +58,7 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
     }
 
     private void writeCommands(ScriptText text) {
+        change.commandsOf(JOIN).forEach(new CorosyncText(change, text, spelling)::write);
         if (change.joinsStopped()) {
             text.line(INDENTATION
                     + "# " + CorosyncText.WHY_FORCED + " join checks the hosts first.");
@@ -65,14 +69,14 @@ record JoinText(List<Part> parts, List<Step> entries, CorosyncChange change, Spe
             text.inside(change.joinsStopped() ? spelling.command("pcs", add, List.of("--enable", "--force"))
                     : change.start().newNode(name, add, spelling));
         });
-        if (change.joinsStopped() && change.leavesTieBreakerBehind()) {
-            text.line(INDENTATION + "pcs quorum update auto_tie_breaker=");
+        if (change.joinsStopped() && change.leavesTieBreakerBehind() && change.sbd().isEmpty()) {
+            text.line(INDENTATION + StopSteps.CLEAR_TIE_BREAKER);
         }
     }
 
     /// pcs wants to be told the watchdog and the disks of a node that joins a cluster with SBD.
     private List<String> watchdogs(String node) {
-        List<String> sbd = change.sbd().map(Watchdogs::enable).orElse(List.of());
+        List<String> sbd = change.sbdOfNewNodes().map(Watchdogs::enable).orElse(List.of());
         return sbd.stream().map(word -> word.endsWith("@" + node) ? word.substring(0, word.lastIndexOf('@')) : word)
                 .filter(word -> word.startsWith("device=") || word.startsWith("watchdog=") && !word.contains("@")).toList();
     }

@@ -14,7 +14,7 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
 
     /// When a step is due, in relation to all functions of the script.
     public enum Moment {
-        BEFORE, AFTER
+        BEFORE, BETWEEN, AFTER
     }
 
     /// @param action the start of the text, without the procedure and without a full stop
@@ -32,12 +32,20 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
         return new ManualStep(Moment.AFTER, text, Optional.empty());
     }
 
+    ManualStep at(Moment other) {
+        return new ManualStep(other, text, element, hardware);
+    }
+
     ManualStep about(ElementId subject) {
         return new ManualStep(moment, text, Optional.of(subject), hardware);
     }
 
     /// Returns the text with its moment, for a list that does not show the script.
     public String timedText() {
-        return (moment == Moment.BEFORE ? "Before the script: " : "After the script: ") + text;
+        return switch (moment) {
+            case BEFORE -> "Before the script: ";
+            case BETWEEN -> "Between the script's functions: ";
+            case AFTER -> "After the script: ";
+        } + text;
     }
 }

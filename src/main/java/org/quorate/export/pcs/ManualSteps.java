@@ -2,207 +2,162 @@ package org.quorate.export.pcs;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.quorate.agents.SecretParameters;
-import org.quorate.analysis.ClusterSoftware;
-import org.quorate.analysis.Encryption;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
-import org.quorate.corosync.PcsDefaults;
-import org.quorate.export.ExportResult.Origin;
-import org.quorate.export.change.Differences;
+import org.quorate.analysis.Node;
+import org.quorate.export.DeploymentStages;
 import org.quorate.export.change.HardwareMatch;
-import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.ObjectKey;
-import org.quorate.export.pcs.CorosyncCommands.Command;
+import org.quorate.export.pcs.ClusterStop.Position;
 import org.quorate.export.pcs.ManualStep.Moment;
-import org.quorate.export.pcs.command.PcsPlan;
-import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.finding.LeftOut;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.Topology;
+import org.quorate.model.OutsideTask;
+import org.quorate.model.TaskGroup;
 
-/// The work that a change script leaves to the administrator, in an order that fences nothing.
+/// Orders the work that a change leaves to the administrator, and the functions of its script, so that no node is fenced.
 final class ManualSteps {
 
-    private static final String RESTART = "Stop and start the cluster on all nodes: pcs cluster stop --all; pcs cluster start --all";
-    private static final String START_WITH_SBD = "Start the cluster with SBD: pcs cluster start --all";
-    private static final String STOP_FOR_TIE_BREAKER =
-            "Stop the cluster on all nodes, so that pcs can set auto_tie_breaker in the next step: pcs cluster stop --all";
+    static final String BUILD = "build";
+    static final String PUSH = "push";
+    static final String VERIFY = "verify";
 
     private final Facts before;
     private final Facts after;
     private final CorosyncChange corosync;
-    private final BooleanSupplier pushes;
-    private final List<ManualStep> steps = new ArrayList<>();
+    private final List<ChangeStep> steps = new ArrayList<>();
 
     /// @param pushes whether the script changes the CIB
-    ManualSteps(Design before, Design after, List<ObjectChange> changes, CorosyncChange corosync, BooleanSupplier pushes,
-            List<ManualStep> ofRemoteNodes) {
+    ManualSteps(Design before, Design after, CorosyncChange corosync, BooleanSupplier pushes, List<ManualStep> ofRemoteNodes) {
         this.before = Facts.of(before.topology());
         this.after = Facts.of(after.topology());
         this.corosync = corosync;
-        this.pushes = pushes;
         HardwareMatch match = new HardwareMatch(this.before.topology(), this.after.topology());
         AddressSteps addresses = new AddressSteps(this.before, this.after, match);
         HardwareSteps hardware = new HardwareSteps(this.before, this.after, match);
         hardware.report(addresses);
+        List<ManualStep> ofFenceAddresses = FenceAddressSteps.between(this.before, this.after, match);
         // Each group needs those before it, so removals take the opposite order.
-        List<List<ManualStep>> groups = List.of(hardware.all(), addresses.all(), joiningNodes(), corosyncKey(),
-                ofRemoteNodes, sbd(changes), corosyncConf(changes), FenceAddressSteps.between(this.before,
-                        this.after, match));
-        steps.addAll(at(Moment.BEFORE, groups.stream().flatMap(List::stream).toList()));
-        steps.addAll(at(Moment.AFTER, groups.reversed().stream().flatMap(List::stream).toList()));
-    }
+        List<List<ManualStep>> groups = List.of(hardware.all(), addresses.all(),
+                new HostPreparation(before.topology(), after.topology(), corosync).steps(), sbdPreparation(),
+                ManagingSteps.of(before, after, leavingNodes()), ofRemoteNodes);
 
-    private static List<ManualStep> at(Moment moment, List<ManualStep> steps) {
-        return steps.stream().filter(step -> step.moment() == moment).distinct().toList();
-    }
-
-    /// Writes the steps into the script's header.
-    void write(ScriptText text, Moment moment) {
-        List<ManualStep> due = at(moment, steps);
-        int number = moment == Moment.BEFORE ? 0 : at(Moment.BEFORE, steps).size();
-        if (!due.isEmpty()) {
-            text.paragraph(List.of(moment == Moment.BEFORE ? "Manual steps before the script:" : "Manual steps after the script:"));
+        add(at(Moment.BEFORE, groups));
+        run(CorosyncChange.LIVE, !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
+        stopAt(Position.BEFORE_JOIN);
+        run(CorosyncChange.JOIN, !corosync.joining().isEmpty() && !corosync.joinsStopped());
+        stopAt(Position.BEFORE_PUSH);
+        add(at(Moment.BEFORE, List.of(ofFenceAddresses)));
+        if (pushes.getAsBoolean()) {
+            run(BUILD, true);
+            run(PUSH, true);
         }
-        for (ManualStep step : due) {
-            text.block("#   %d. %s".formatted(++number, ShellQuoting.comment(step.text())),
-                    step.element().map(element -> new Origin(1, 1, List.of(element))).stream().toList());
+        add(at(Moment.AFTER, List.of(ofFenceAddresses)));
+        stopAt(Position.AFTER_PUSH);
+        add(at(Moment.AFTER, groups.reversed()));
+        addTasks(before, after);
+        run(VERIFY, !functions().isEmpty());
+        if (corosync.leavesTieBreakerBehind() && corosync.sbd().isEmpty() && !corosync.joinsStopped()) {
+            add(List.of(ManualStep.after("When the cluster is next stopped, remove the option that an odd number of nodes does not need: "
+                    + StopSteps.CLEAR_TIE_BREAKER)));
         }
     }
 
-    List<ManualStep> all() {
-        return List.copyOf(steps);
+    List<ChangeStep> all() {
+        return steps;
     }
 
-    /// The same list for the window, the terminal and the report.
+    /// The functions of the script, in their order.
+    List<String> functions() {
+        return steps.stream().flatMap(step -> step.functions().stream()).toList();
+    }
+
+    /// Returns the manual steps alone. The moment of each is its place among the functions that change the cluster, if there are any.
+    List<ManualStep> manual() {
+        List<String> all = functions().stream().filter(function -> !function.equals(VERIFY)).toList();
+        List<String> pending = new ArrayList<>(all);
+        List<ManualStep> manual = new ArrayList<>();
+        for (ChangeStep step : steps) {
+            pending.removeAll(step.functions());
+            Moment moment = pending.equals(all) ? Moment.BEFORE : pending.isEmpty() ? Moment.AFTER : Moment.BETWEEN;
+            step.manual().ifPresent(work -> manual.add(all.isEmpty() ? work : work.at(moment)));
+        }
+        return manual;
+    }
+
     List<LeftOut> asLeftOut() {
-        return steps.stream().map(step -> new LeftOut(step.element().filter(this::isElement), step.timedText())).toList();
+        return manual().stream().map(step -> new LeftOut(step.element().filter(this::isElement), step.timedText())).toList();
     }
 
     private boolean isElement(ElementId id) {
         return before.topology().elements().contains(id) || after.topology().elements().contains(id);
     }
 
-    private List<ManualStep> joiningNodes() {
-        return after.topology().all(ClusterNode.class)
-                .filter(node -> corosync.joining().containsKey(node.name()) && node.addresses().isEmpty())
-                .map(node -> ManualStep.before("In the script's join_commands, add an addr= for each link of %s. Its addresses are unknown."
-                        .formatted(node.name())).about(node.id()))
-                .toList();
+    private static List<ManualStep> at(Moment moment, List<List<ManualStep>> groups) {
+        return groups.stream().flatMap(List::stream).filter(step -> step.moment() == moment).distinct().toList();
     }
 
-    private List<ManualStep> corosyncKey() {
-        if (needsKey(before.topology()) || !needsKey(after.topology())) {
-            return List.of();
+    private void add(List<ManualStep> manual) {
+        manual.forEach(step -> steps.add(ChangeStep.of(step)));
+    }
+
+    /// Functions that follow each other are one step.
+    private void run(String function, boolean isNeeded) {
+        if (isNeeded) {
+            List<String> earlier = steps.isEmpty() || steps.getLast().manual().isPresent() ? List.of() : steps.removeLast().functions();
+            steps.add(new ChangeStep(Optional.empty(), Stream.concat(earlier.stream(), Stream.of(function)).toList()));
         }
-        String file = after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey");
-        return List.of(ManualStep.before("Check that every node has the same " + file
-                + " (corosync-keygen creates one). Corosync now needs a key and does not start without it."));
     }
 
-    /// A design that says nothing about encryption has the default of pcs, which encrypts knet.
-    private static boolean needsKey(Topology topology) {
-        Encryption encryption = Encryption.of(topology);
-        return encryption.isSaid() ? encryption.needsKey() : ClusterSoftware.of(topology).exportedTransport().equals(PcsDefaults.TRANSPORT);
-    }
-
-    /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so SBD comes before the push and goes after it.
-    private List<ManualStep> sbd(List<ObjectChange> changes) {
-        Optional<ObjectChange> found = changes.stream().filter(Differences::isOfSbd).findFirst();
-        if (found.isEmpty()) {
-            return List.of();
-        }
-        ObjectChange change = found.get();
-        boolean isRemoved = change.kind() == ObjectChange.Kind.REMOVED;
-        List<String> texts = new ArrayList<>();
-        if (isRemoved) {
-            texts.addAll(List.of("Disable SBD: pcs stonith sbd disable", RESTART));
-        } else {
-            List<String> enable = corosync.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
-            texts.addAll(newDisks());
-            String enabling = enabling(change) + ": pcs " + ShellQuoting.words(enable);
-            texts.addAll(TieBreakerState.isSetByEnablingSbd(before, after) ? List.of(STOP_FOR_TIE_BREAKER, enabling, START_WITH_SBD)
-                    : List.of(enabling, RESTART));
-            restoreWait().ifPresent(texts::add);
-        }
-        Moment moment = isRemoved ? Moment.AFTER : Moment.BEFORE;
-        return texts.stream().map(text -> new ManualStep(moment, text, Optional.of(change.key().anchor()))).toList();
-    }
-
-    private static String enabling(ObjectChange change) {
-        return change.kind() == ObjectChange.Kind.ADDED ? "Install sbd and test the watchdog on each cluster node. Enable SBD" : change
-                .values().stream()
-                .map(value -> "%s: %s -> %s".formatted(value.name(), value.before().orElse("nothing"), value.after().orElse("nothing")))
-                .collect(Collectors.joining("; ", "Change the SBD settings (", ")"));
-    }
-
-    /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
-    private List<String> newDisks() {
-        List<String> had = before.sbd().disks().value().orElse(List.of());
-        List<String> texts = new ArrayList<>();
-        for (Map.Entry<String, List<String>> disk : corosync.sbd().map(PcsPlan.Watchdogs::disks).orElse(Map.of()).entrySet()) {
-            if (!had.contains(disk.getKey())) {
-                texts.add("If %s has no SBD header, create one. This overwrites the disk: pcs %s".formatted(disk.getKey(),
-                        ShellQuoting.words(disk.getValue())));
+    private void stopAt(Position position) {
+        for (ClusterStop stop : corosync.stops()) {
+            if (stop.position() == position) {
+                StopSteps around = new StopSteps(stop, corosync);
+                add(around.stopping());
+                stop.function().ifPresent(function -> run(function, true));
+                add(around.starting());
             }
         }
-        return texts;
     }
 
-    /// `pcs stonith sbd enable` removes the property. A new one is left to the push, which checks the remote nodes first.
-    ///
-    /// Source: pcs 0.11.5 lib/commands/sbd.py (`enable_sbd`), lib/sbd.py (`validate_stonith_watchdog_timeout`)
-    private Optional<String> restoreWait() {
-        SbdFacts sbd = after.sbd();
-        Optional<String> wait = sbd.wanted().filter(value -> sbd.waits() && !value.isBlank());
-        if (wait.isEmpty() || !before.sbd().waits()) {
-            return Optional.empty();
-        }
-        boolean needsForce = !sbd.isWithoutDisks() || !wait.get().matches("\\d+");
-        return Optional.of("Restore the property that pcs has removed, because watchdog fencing is off without it: pcs property set "
-                + ShellQuoting.word(sbd.option() + "=" + wait.get()) + (needsForce ? " --force" : ""));
+    private List<String> leavingNodes() {
+        return before.nodes().all().stream().map(Node::name).filter(name -> after.nodes().find(name).isEmpty()).toList();
     }
 
-    /// The values for which pcs has no command. They follow the script's own changes of corosync.conf, which can overwrite them.
-    private List<ManualStep> corosyncConf(List<ObjectChange> changes) {
-        List<Command> byHand = corosync.commands().stream().filter(Command::byHand).toList();
-        if (byHand.isEmpty()) {
-            return List.of();
+    private List<ManualStep> sbdPreparation() {
+        SbdPreparation preparation = new SbdPreparation(before, after);
+        List<ManualStep> work = new ArrayList<>(preparation.steps());
+        corosync.sbd().ifPresent(sbd -> work.addAll(sbd.newDisks()));
+        // A change of SBD itself restarts these daemons while the cluster is stopped.
+        for (Node node : corosync.sbd().isEmpty() ? preparation.convertedRemotes() : List.<Node>of()) {
+            work.add(ManualStep.before(("Restart pacemaker_remote on %s, which starts sbd. Run pcs resource disable %s --wait first, "
+                    + "and pcs resource enable %2$s afterwards.").formatted(node.name(), ShellQuoting.word(node.name()))).about(node
+                            .element()));
         }
-        List<String> functions = corosync.commands().stream().filter(command -> !command.byHand())
-                .map(command -> command.live() ? "corosync" : "outage").distinct().toList();
-        boolean followsScript = pushes.getAsBoolean()
-                ? corosync.order(changes).filter(StopOrder::pushFirst).isPresent()
-                : !functions.isEmpty() || !corosync.joining().isEmpty();
-        List<String> texts = new ArrayList<>();
-        if (!followsScript && !functions.isEmpty()) {
-            texts.add("Run only this part of the script now, and the rest after these steps: " + String.join(", then ", functions));
-        }
-        texts.add("Stop the cluster on all nodes: pcs cluster stop --all");
-        byHand.forEach(command -> texts.add(editing(command)));
-        texts.add("Start the cluster: pcs cluster start --all");
-        Moment moment = followsScript ? Moment.AFTER : Moment.BEFORE;
-        return texts.stream().map(text -> new ManualStep(moment, text, Optional.of(ObjectKey.Type.COROSYNC.key().anchor()))).toList();
+        return work;
     }
 
-    private static String editing(Command command) {
-        String[] pair = command.words().getFirst().split("=", 2);
-        String edit;
-        if (pair[1].isEmpty()) {
-            edit = "remove " + pair[0];
-        } else if (SecretParameters.isSecret(pair[0], pair[1])) {
-            edit = "set %s to the design's value".formatted(pair[0]);
-        } else {
-            edit = "set %s to %s (now %s)".formatted(pair[0], pair[1], command.now());
+    /// Adds the tasks outside the cluster that only the later design has. Advice saves its steps as such tasks, and these are not repeated.
+    private void addTasks(Design before, Design after) {
+        List<String> listed = steps.stream().map(ChangeStep::text).toList();
+        List<ManualStep> tasks = new ArrayList<>();
+        for (TaskGroup group : TaskGroup.added(before.info(), after.info())) {
+            if (group.when() == OutsideTask.When.BETWEEN) {
+                DeploymentStages.instruction(after.info()).ifPresent(instruction -> tasks.add(ManualStep.before(instruction)));
+            }
+            for (String text : group.texts()) {
+                tasks.add(switch (group.when()) {
+                    case BEFORE -> ManualStep.before(text);
+                    case BETWEEN -> ManualStep.after(group.title() + ": " + text);
+                    case AFTER -> ManualStep.after(text);
+                });
+            }
         }
-        return "In corosync.conf on every node, " + edit + ".";
+        tasks.removeIf(task -> listed.contains(task.text()));
+        steps.addAll(0, at(Moment.BEFORE, List.of(tasks)).stream().map(ChangeStep::of).toList());
+        add(at(Moment.AFTER, List.of(tasks)));
     }
 }

@@ -50,6 +50,14 @@ public final class OperatorSettings {
     private final Facts later;
     private final Renames renames;
     private final List<OperatorSetting> found = new ArrayList<>();
+    private final List<Unmanaged> unmanaged = new ArrayList<>();
+
+    /// A setting that keeps Pacemaker from stopping resources.
+    ///
+    /// @param command   ends the setting
+    /// @param isRemoved whether the later configuration lacks its owner
+    record Unmanaged(SettingOwner owner, String command, boolean isRemoved) {
+    }
 
     private OperatorSettings(Topology earlier, Topology later) {
         this.earlier = earlier;
@@ -58,6 +66,15 @@ public final class OperatorSettings {
     }
 
     public static List<OperatorSetting> missingIn(Design later, Design earlier) {
+        return List.copyOf(read(later, earlier).found);
+    }
+
+    /// Returns the maintenance and unmanaged states of the earlier design, whether or not the later one has them.
+    static List<Unmanaged> unmanaged(Design later, Design earlier) {
+        return List.copyOf(read(later, earlier).unmanaged);
+    }
+
+    private static OperatorSettings read(Design later, Design earlier) {
         OperatorSettings settings = new OperatorSettings(earlier.topology(), later.topology());
         settings.addValues(SettingOwner.CLUSTER, Optional.of(SettingOwner.CLUSTER), Set.of());
         for (Element element : earlier.topology().elements()) {
@@ -69,7 +86,7 @@ public final class OperatorSettings {
                 }
             }
         }
-        return List.copyOf(settings.found);
+        return settings;
     }
 
     /// Returns the later design as the runner leaves it, with settings that [#missingIn] has found.
@@ -128,6 +145,8 @@ public final class OperatorSettings {
     private void addValues(SettingOwner owner, Optional<SettingOwner> successor, Set<String> overruled) {
         List<NvSet> sets = owner.sets(earlier);
         for (String name : owner.settings()) {
+            NvSet.text(sets, name).filter(value -> preventsStop(name, value)).ifPresent(value -> unmanaged
+                    .add(new Unmanaged(owner, ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner))), successor.isEmpty())));
             boolean isSpecified = successor.filter(each -> NvSet.names(each.sets(later.topology()), name)).isPresent();
             if (isSpecified || overruled.contains(name) || isLeftByScript(sets, name)) {
                 continue;
@@ -146,11 +165,12 @@ public final class OperatorSettings {
         return sets.stream().flatMap(set -> set.pair(name).stream()).anyMatch(pair -> pair.id().orElse("").endsWith(REMOVAL_SUFFIX));
     }
 
-    private OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
-        boolean preventsStop = isUnmanaging(name, value) || (name.equals("maintenance") && CibBoolean.isTrue(value));
-        String first = !preventsStop ? "" : ". Pacemaker cannot stop what is unmanaged, so first run: "
-                + ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner)));
-        return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)" + first);
+    private static OperatorSetting ofRemoved(SettingOwner owner, String name, String value) {
+        return OperatorSetting.lost(owner.key(name), describe(owner, name, value) + " (its object is removed)");
+    }
+
+    private static boolean preventsStop(String name, String value) {
+        return isUnmanaging(name, value) || name.startsWith("maintenance") && CibBoolean.isTrue(value);
     }
 
     private static String describe(SettingOwner owner, String name, String value) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.export.change.SettingProcedure;
 
 /// The part of guarded scripts and change scripts that is the same for every design and target: options, checks, plan, approval and push.
 ///
@@ -27,7 +28,8 @@ public final class Runner {
 
     private static final List<String> PYTHON_FILES_AND_DATA =
             Stream.concat(PYTHON_FILES.stream().map(FOLDER::concat),
-                    Stream.of("/agents/runtime-values.txt", "/option-history.txt", SettingOwner.LIST, ScriptSnippet.ATTRIBUTE_WRITERS))
+                    Stream.of("/agents/runtime-values.txt", "/option-history.txt", SettingOwner.LIST, SettingProcedure.TABLE,
+                            ScriptSnippet.ATTRIBUTE_WRITERS))
                     .toList();
 
     /// Ends with the call of `main`, so it comes last.

@@ -17,22 +17,26 @@ record TieBreakerState(boolean isWatchdogOnly, boolean isOn) {
     static final String OPTION = "auto_tie_breaker";
     static final TieBreakerState WITHOUT_SBD = new TieBreakerState(false, false);
 
-    /// The state when the script starts. Manual steps enable or change SBD before the script, and disable it afterwards.
-    static TieBreakerState atStart(Facts before, Facts after) {
-        SbdFacts running = after.sbd().isRunning() ? after.sbd() : before.sbd();
-        return new TieBreakerState(running.isWithoutDisks(), isOn(before) || isSetByEnablingSbd(before, after));
+    /// The state when the script starts. SBD changes only with the stop of the cluster, after the commands for corosync.conf.
+    static TieBreakerState atStart(Facts before, Facts after, boolean changesSbd) {
+        SbdFacts running = changesSbd || !after.sbd().isRunning() ? before.sbd() : after.sbd();
+        return new TieBreakerState(running.isWithoutDisks(), isOn(before));
+    }
+
+    static boolean isRequired(Facts facts) {
+        return facts.sbd().isWithoutDisks() && canSplitEvenly(facts.topology());
     }
 
     /// Whether `pcs stonith sbd enable` sets the option on the way to the later design.
     static boolean isSetByEnablingSbd(Facts before, Facts after) {
-        return !before.sbd().isWithoutDisks() && after.sbd().isWithoutDisks() && !isOn(before) && canSplitEvenly(before.topology());
+        return !before.sbd().isWithoutDisks() && !isOn(before) && isRequired(after);
     }
 
     /// The setup of a design gets the option from pcs. The files of a cluster are taken as they are.
     private static boolean isOn(Facts facts) {
         Cluster cluster = facts.topology().cluster();
         boolean isOfCluster = !cluster.corosync().layout().isEmpty() || cluster.property("have-watchdog").isPresent();
-        boolean isSetBySetup = !isOfCluster && facts.sbd().isWithoutDisks() && canSplitEvenly(facts.topology());
+        boolean isSetBySetup = !isOfCluster && isRequired(facts);
         return cluster.corosync().isQuorumOptionOn(OPTION) || facts.sbd().breaksTies() || isSetBySetup;
     }
 

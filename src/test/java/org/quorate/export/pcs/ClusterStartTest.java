@@ -51,7 +51,7 @@ class ClusterStartTest {
     void aRestartAllowsForTheDelayThatIsStillInForce() {
         Designs after = delayed(3).sbdOption("SBD_DELAY_START", "no").quorum("wait_for_all", "1");
 
-        assertThat(change(delayed(3), after)).containsSubsequence("pcs cluster stop --all",
-                "pcs cluster start --all --wait=180 --request-timeout=272");
+        assertThat(change(delayed(3), after)).containsSubsequence("outage ", "sbd enable",
+                "Start the cluster: pcs cluster start --all --wait=180 --request-timeout=272");
     }
 }

@@ -22,8 +22,6 @@ import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.pcs.CorosyncCommands.Command;
-import org.quorate.export.pcs.command.Adapted;
-import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Cluster;
 import org.quorate.model.Components;
@@ -85,9 +83,7 @@ class CorosyncChangeTest {
     }
 
     private static CorosyncChange change(String before, String after) throws UnusableFileException {
-        Design later = design(after);
-        return new CorosyncChange(design(before), later,
-                PcsPlanner.setup(later.topology(), Adapted.of(later, ExportOptions.DEFAULT.target()).version()));
+        return CorosyncChange.of(design(before), design(after));
     }
 
     @Test
@@ -102,9 +98,11 @@ class CorosyncChangeTest {
     }
 
     @Test
-    void aTieBreakerThatIsSetBeforeTheJoinNeedsAnotherRestart() throws UnusableFileException {
-        assertThat(script("3", "4 tie-and-active")).contains("Restart the cluster again after the push");
-        assertThat(script("3", "4 active")).doesNotContain("Restart the cluster again");
+    void aTieBreakerThatIsSetBeforeTheJoinSharesItsStop() throws UnusableFileException {
+        assertThat(script("3", "4 tie-and-active")).containsOnlyOnce("pcs cluster stop --all").containsSubsequence("FUNCTIONS=(join build",
+                "join_commands() {", "link_mode=active", "node add oak4", "--force");
+        assertThat(script("3", "4 active")).contains("FUNCTIONS=(outage join build");
+        assertThat(stops("3", "4 tie-and-active disk")).last().asString().contains("Corosync decides at its start");
     }
 
     @Test
@@ -127,9 +125,9 @@ class CorosyncChangeTest {
         Cluster ofCib = Components.with(draft.topology().cluster(), "validateWith", Optional.of("pacemaker-3.9"));
         Design imported = draft.withTopology(draft.topology().withCluster(ofCib));
 
-        assertThat(new CorosyncChange(imported, withDevice, Optional.empty()).commands())
+        assertThat(CorosyncChange.of(imported, withDevice).commands())
                 .noneMatch(command -> command.calls("quorum", "device"));
-        assertThat(new CorosyncChange(withDevice, imported, Optional.empty()).commands())
+        assertThat(CorosyncChange.of(withDevice, imported).commands())
                 .noneMatch(command -> command.calls("quorum", "device"));
     }
 
@@ -207,7 +205,7 @@ class CorosyncChangeTest {
     @Test
     void aTieBreakerThatIsNoLongerNeededIsRemovedOrNamed() throws UnusableFileException {
         assertThat(script("3 watchdog", "5 watchdog")).containsSubsequence("node add oak5", "    pcs quorum update auto_tie_breaker=\n");
-        assertThat(script("4 watchdog", "3 watchdog")).contains("# pcs leaves auto_tie_breaker");
+        assertThat(script("4 watchdog", "3 watchdog")).contains("When the cluster is next stopped");
         assertThat(script("3 watchdog", "4 watchdog")).doesNotContain("quorum update");
     }
 
@@ -221,9 +219,9 @@ class CorosyncChangeTest {
     void theHeaderSaysHowToPrepareTheHosts() throws UnusableFileException {
         assertThat(script("2", "2 device")).containsSubsequence("On every cluster node, install corosync-qdevice",
                 "On 127.0.0.1, install corosync-qnetd and pcs", "pcs qdevice setup", "HACLUSTER_PASSWORD", "set -euo");
-        assertThat(script("2 disk", "3 disk")).containsSubsequence("On oak3, install pacemaker, corosync, pcs, sbd",
-                "On oak3, set the password of hacluster", "HACLUSTER_PASSWORD", "set -euo");
-        assertThat(script("2 device", "2")).doesNotContain("Prepare the hosts");
+        assertThat(script("2 disk", "3 disk")).containsSubsequence("On oak3, install pacemaker, corosync, pcs",
+                "On oak3, set the password of hacluster", "HACLUSTER_PASSWORD", "Install sbd on oak3", "set -euo");
+        assertThat(script("2 device", "2")).doesNotContain("install");
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.quorate.model.Design;
 class ManualStepsTest {
 
     private static final String BEFORE = "Before the script: ";
+    private static final String BETWEEN = "Between the script's functions: ";
     private static final String AFTER = "After the script: ";
     private static final String ROOM = """
             topology:
@@ -218,7 +219,8 @@ class ManualStepsTest {
 
         for (String before : List.of(DESIGN, DESIGN.replace("address: 10.0.9.11", "address: 10.0.9.15"))) {
             assertThat(steps(before, after)).satisfiesExactly(step -> assertThat(step).startsWith(BEFORE + "Add the address"),
-                    step -> assertThat(step).startsWith(BEFORE).contains("BMC of ash from 10.0.9.11 to 10.0.9.15", "ipmi cannot fence"),
+                    step -> assertThat(step).startsWith(BETWEEN)
+                            .contains("BMC of ash from 10.0.9.11 to 10.0.9.15", "ipmi cannot fence"),
                     step -> assertThat(step).startsWith(AFTER).endsWith("pcs stonith cleanup ipmi"),
                     step -> assertThat(step).startsWith(AFTER + "Remove the old address"));
         }
@@ -227,9 +229,10 @@ class ManualStepsTest {
     @Test
     void sbdComesBeforeTheScriptAndGoesAfterIt() throws UnusableFileException {
         assertThat(steps(DESIGN, WITH_SBD)).allMatch(step -> step.startsWith(BEFORE)).satisfiesExactly(
+                step -> assertThat(step).contains("Install sbd"), step -> assertThat(step).contains("query-watchdog"),
                 step -> assertThat(step).contains("sbd device setup"), step -> assertThat(step).contains("sbd enable"),
-                step -> assertThat(step).contains("cluster stop --all"));
-        assertThat(steps(WITH_SBD, DESIGN)).hasSize(2).allMatch(step -> step.startsWith(AFTER));
+                step -> assertThat(step).contains("cluster stop --all"), step -> assertThat(step).contains("cluster start --all"));
+        assertThat(steps(WITH_SBD.replace("/one", "/two"), DESIGN)).hasSize(3).allMatch(step -> step.startsWith(AFTER));
     }
 
     @Test
@@ -239,18 +242,16 @@ class ManualStepsTest {
 
         assertThat(steps(DESIGN, renumbered.replace("/one", "/two"))).hasSize(3).allMatch(step -> step.startsWith(BEFORE));
         assertThat(steps(DESIGN, withToken)).hasSize(3).allMatch(step -> step.startsWith(AFTER));
-        assertThat(steps(DESIGN, withToken.replace("/one", "/two"))).hasSize(4).first().asString().startsWith(BEFORE + "Run only")
-                .endsWith("corosync");
+        assertThat(steps(DESIGN, withToken.replace("/one", "/two"))).hasSize(3)
+                .allMatch(step -> step.startsWith(BETWEEN));
     }
 
     @Test
     void theHeaderNumbersTheStepsBeforeAndAfterItsFunctions() throws UnusableFileException {
         assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).containsSubsequence("""
-                # Manual steps before the script:
                 #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.
-                """, "bash THIS-FILE", """
-                # Manual steps after the script:
-                #   2. Remove the old address 10.0.0.12 from n2.""", "promote_secondaries=1");
+                """, "#   2. Run as root", "outage", "#   3. Remove the old address 10.0.0.12 from n2.", "promote_secondaries=1",
+                "#   4. Run as root", "verify");
     }
 
     /// Leaves out the steps for the key and the daemons of remote nodes, which `RemoteNodeLifeTest` covers.

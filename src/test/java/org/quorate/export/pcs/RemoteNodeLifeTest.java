@@ -122,7 +122,7 @@ class RemoteNodeLifeTest {
         Design inMaintenance = withRemote("far", "10.0.0.31").meta("far", "maintenance", "true").design();
 
         assertThat(ChangeScriptTest.ownPart(inMaintenance, cluster().design()))
-                .containsSubsequence("first run: pcs resource meta far maintenance=", "bash THIS-FILE");
+                .containsSubsequence("#   1. Let Pacemaker manage far", "pcs resource meta far maintenance=", "bash THIS-FILE");
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.export.change.SettingProcedure;
 
 /// The source files of the runner.
 final class RunnerFiles {
@@ -24,6 +25,7 @@ final class RunnerFiles {
         Files.writeString(folder.resolve("runtime-values.txt"), ScriptSnippet.read("/agents/runtime-values.txt"));
         Files.writeString(folder.resolve("option-history.txt"), ScriptSnippet.read("/option-history.txt"));
         Files.writeString(folder.resolve("operator-settings.txt"), ScriptSnippet.read(SettingOwner.LIST));
+        Files.writeString(folder.resolve("procedures.txt"), ScriptSnippet.read(SettingProcedure.TABLE));
         Files.writeString(folder.resolve(ScriptSnippet.ATTRIBUTE_WRITERS), ScriptSnippet.read(ScriptSnippet.ATTRIBUTE_WRITERS));
         for (Path file : all()) {
             if (file.toString().endsWith(".py")) {

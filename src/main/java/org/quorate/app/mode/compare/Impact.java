@@ -9,6 +9,7 @@ import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.Survival;
+import org.quorate.export.change.SettingProcedure;
 import org.quorate.rules.SurvivalCaveat;
 
 /// The results of a [Comparison] that need checks and simulations. Immutable, made in the background.
@@ -16,9 +17,11 @@ import org.quorate.rules.SurvivalCaveat;
 /// @param interrupted the number of resources that the moves interrupt
 /// @param isCutShort  whether a limit has ended the search, so that a regression can be missing
 /// @param omitsFacts  whether the later design lacks facts of the earlier one, with the same effect
+/// @param hasUnknownSettings whether a setting changes whose impact is unknown
 /// @param incompleteness the sentences that say why the results can mislead
 record Impact(List<Consequence> consequences, List<Survival> survival, List<ResourceMove> moves, long interrupted, List<Hazard> hazards,
-        boolean isCutShort, boolean omitsFacts, Optional<String> incompleteness, Map<Consequence, SurvivalCaveat> caveats) {
+        boolean isCutShort, boolean omitsFacts, boolean hasUnknownSettings, Optional<String> incompleteness, Map<Consequence,
+                SurvivalCaveat> caveats) {
 
     static Impact of(Comparison comparison) {
         Map<Consequence, SurvivalCaveat> caveats = new HashMap<>();
@@ -26,6 +29,7 @@ record Impact(List<Consequence> consequences, List<Survival> survival, List<Reso
             comparison.caveat(consequence).ifPresent(found -> caveats.put(consequence, found));
         }
         return new Impact(comparison.consequences(), comparison.survival(), comparison.moves(), comparison.interrupted(),
-                comparison.hazards(), !comparison.cutShort().isEmpty(), comparison.omitsFacts(), comparison.incompleteness(), caveats);
+                comparison.hazards(), !comparison.cutShort().isEmpty(), comparison.omitsFacts(),
+                SettingProcedure.unknownImpact(comparison.changes()).isPresent(), comparison.incompleteness(), caveats);
     }
 }

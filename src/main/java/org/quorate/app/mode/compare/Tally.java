@@ -47,7 +47,7 @@ final class Tally {
         long worse = impact.consequences().stream().filter(Consequence::isRegression).count();
         long unchecked = impact.consequences().stream().filter(Consequence::isUnchecked).count();
         String unknown = unchecked > 0 ? "; " + Count.of(unchecked, "problem is", "problems are") + " no longer checked"
-                : impact.omitsFacts() ? "; data is omitted" : "";
+                : impact.omitsFacts() ? "; data is omitted" : impact.hasUnknownSettings() ? "; the impact is partly unknown" : "";
         Optional<Severity> worst =
                 impact.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
         if (worse == 0 && (impact.isCutShort() || !unknown.isEmpty())) {
