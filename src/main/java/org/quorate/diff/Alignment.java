@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.analysis.Facts;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.PropertyMatch;
@@ -24,8 +25,14 @@ record Alignment(Design before, Design after) {
     static Alignment of(Design before, Design after, List<ObjectChange> changes) {
         Design ordered = inOrderOf(before, after.withTopology(PropertyMatch.asApplied(before.topology(), after.topology())));
         Design undone = undo(changes, before, ordered);
-        boolean isFaithful = undone.topology().equals(before.topology()) || Differences.between(before, undone).isEmpty();
+        boolean isFaithful = undone.topology().equals(before.topology()) || Differences.between(before, undone).isEmpty() && strays(before)
+                == strays(undone);
         return new Alignment(isFaithful ? undone : before, ordered);
+    }
+
+    /// A node that is only in the CIB would count as a member in a design that has no corosync.conf of its own.
+    private static int strays(Design design) {
+        return Facts.of(design.topology()).strays().size();
     }
 
     /// The later design with some changes undone.

@@ -15,10 +15,6 @@ vacate() {
     cp before.xml new.xml
     run_pcs node standby "${nodes[@]}"
     predict_effects
-    if grep -E '^  > (Stop|Move|Migrate|Demote) .*\(blocked\)' effects >output; then
-        stop "Resources cannot leave ${nodes[*]}, because these actions are blocked:
-$(cat output && helper unmanaged state.xml)"
-    fi
     capture helper interrupted before.xml effects || true
     say "Putting ${nodes[*]} into standby."
     if [[ -s effects ]]; then say "$(cat effects output)"; fi

@@ -17,7 +17,9 @@ interruptions() {
 
 note_cluster_status() {
     read_status state-before.xml
-    helper stopped state-before.xml >>notes
+    find_retired
+    find_departed
+    helper stopped state-before.xml "${RETIRED[@]}" "${DEPARTED[@]}" >>notes
     if ! is_change && [[ $(systemctl is-enabled pacemaker 2>/dev/null) == disabled ]]; then
         echo "  ! the cluster does not start at boot on this node;" \
             "to change that, run 'pcs cluster enable --all'" >>notes
@@ -29,7 +31,6 @@ find_leaving() {
     must helper removed before.xml new.xml
     LEAVING=$(<output)
     find_retired
-    find_departed
     capture helper managed state-before.xml "$LEAVING ${RETIRED[*]}" ||
         stop "The cluster cannot stop these resources for removal, because they are unmanaged: $(<output). \
 Manage them again, or end maintenance mode."

@@ -81,8 +81,10 @@ def outages(state_file):
     return found
 
 
-def show_stopped(state_file):
+def show_stopped(state_file, *removed_nodes):
     for (kind, name), is_intended in sorted(outages(state_file).items()):
+        if kind == "node" and name in removed_nodes:
+            continue
         if kind == "node":
             print(f"  = {OUTAGES[kind] % name}, and is left unchanged")
         elif not is_intended:

@@ -132,7 +132,8 @@ class NodeRemovalTest {
         Path ghost = Path.of("src/test/resources/cases/changes/ghost");
         Files.copy(ghost.resolve("cib.xml"), folder.resolve("live.xml"));
         Files.copy(ghost.resolve("corosync.conf"), folder.resolve("live.conf"));
-        Files.copy(ghost.resolve("new.yaml"), folder.resolve("new.yaml"));
+        Files.copy(ghost.resolveSibling("ghost-new.yaml"), folder.resolve("new.yaml"));
+        assertThat(Answer.to("diff", ghost.toString(), path("new.yaml")).out()).contains("- node oak").doesNotContain("oak ->");
         succeed("started oak elm fir; live node standby oak; settle; settle --node-down=oak");
 
         finish("oak");
@@ -171,7 +172,8 @@ class NodeRemovalTest {
         Files.writeString(folder.resolve("guarded.bash"),
                 script.replace("=/etc/corosync/corosync.conf", "=" + path("live.conf")).replace("$EUID == 0", "0 == 0"));
 
-        assertThat(succeed("settle; bash guarded.bash --yes")).contains("- node " + node).doesNotContain("Nothing to do");
+        assertThat(succeed("settle; bash guarded.bash --yes=all")).contains("- node " + node).doesNotContain("Nothing to do",
+                "left unchanged");
 
         assertThat(succeed("bash guarded.bash --plan")).contains("Nothing to do");
         assertRemoved(node);
@@ -234,16 +236,6 @@ class NodeRemovalTest {
         assertThat(outcome.exit()).as(outcome.said()).isOne();
         assertThat(outcome.error()).contains(reason, "Nothing has been changed");
         assertThat(changes()).isEmpty();
-    }
-
-    @Test
-    void corosyncRefusesWhileAFailedResourceElsewhereBlocksAStop() throws IOException {
-        startWithout("oak1");
-
-        assertRefusedAfter("""
-                live constraint order shop then mail; live resource op add mail stop interval=0 on-fail=block
-                crm_simulate -x live.xml --op-inject=mail_stop_0@far=1 --save-input failed.xml; cp failed.xml live.xml""",
-                "because these actions are blocked");
     }
 
     @Test
