@@ -39,8 +39,9 @@ public final class CibExporter implements Exporter {
                 ? options.section().map(_ -> "The last line of the file has the command that applies it. "
                         + "'cibadmin --replace' replaces the whole section, including settings that administrators "
                         + "changed manually. For a running cluster, check the differences first with 'quorate diff CIB DESIGN'.")
-                : Optional.of("Apply the file with 'cibadmin --modify --xml-file FILE'. That merges by ID and removes nothing, "
-                        + "so a value or operation with a different ID is duplicated, and the old value can stay in effect. "
+                : Optional.of("Apply the file with the command in its last line. "
+                        + "'cibadmin --modify' alone merges by ID and removes nothing, so it duplicates a value that has a different ID, "
+                        + "and puts a new member at the end of its group. "
                         + "To change existing objects, use 'quorate diff CIB DESIGN --format pcs'.");
     }
 

@@ -12,26 +12,39 @@ import org.quorate.model.Design;
 /// Surrounds a part of a CIB with comments: what must be in place, and the command that applies it.
 final class Fragment {
 
+    /// Runs a merge unless the XPath in a conflict line of the file finds something. It prints only ids, so no secret.
+    private static final String UNLESS_CONFLICT = """
+            ids=$(sed -n 's/.* Conflict[:] \\(.*\\) ..>.*/\\1/p' THIS-FILE | xargs -d '\\n' -n 1 cibadmin -Q -A 2>/dev/null \
+            | grep -o ' id="[^"]*"' || :); if [ -z "$ids" ]; then %s; else echo "Not applied. Conflicts with:$ids" >&2; false; fi""";
+
     private Fragment() {
     }
 
     static ExportResult withInstructions(ExportResult part, CibElements cib, Design design, ExportOptions options) {
         List<String> header = Prerequisites.of(design.topology(), cib.objects(), part.text());
-        List<String> footer = new ArrayList<>(List.of("Apply this file on a cluster node. Objects that already exist get these values.",
-                "If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect."));
-        if (cib.root().all().anyMatch(element -> element.name().equals("group"))) {
-            footer.add("An existing group gets new members at its end, even if they come earlier here.");
-        }
-        footer.add(command(design, options));
-        return part.withHeader(header.stream().map(XmlText::comment).toList()).withFooter(footer.stream().map(XmlText::comment).toList());
+        return part.withHeader(comments(header)).withFooter(comments(footer(cib, design, options)));
     }
 
     /// An XML comment cannot hold long options. -M merges, -c creates a missing section, and -R replaces one.
-    private static String command(Design design, ExportOptions options) {
-        if (options.section().isEmpty()) {
-            return "cibadmin -M -x THIS-FILE";
+    private static List<String> footer(CibElements cib, Design design, ExportOptions options) {
+        String merge = options.section().isEmpty() ? "cibadmin -M -x THIS-FILE" : "cibadmin -M -c -o configuration -x THIS-FILE";
+        List<String> conflicts = MergeConflicts.of(cib.root());
+        List<String> lines = new ArrayList<>();
+        lines.add("Apply this file on a cluster node with the command in its last line. Objects that already exist get these values.");
+        if (InitialDefaults.areReplaced(design, options)) {
+            lines.add(merge + " && cibadmin -R -o rsc_defaults -x THIS-FILE");
+        } else if (conflicts.isEmpty()) {
+            lines.add(merge);
+        } else {
+            lines.add("cibadmin alone would duplicate a value that has another id, and put a new member at the end of its group.");
+            lines.add("So the command stops at each of these conflicts. Then use the change script of 'quorate diff CIB DESIGN'.");
+            conflicts.forEach(path -> lines.add("  Conflict: //" + path.replaceAll("\\p{Cntrl}", "?")));
+            lines.add(UNLESS_CONFLICT.formatted(merge));
         }
-        String merge = "cibadmin -M -c -o configuration -x THIS-FILE";
-        return InitialDefaults.areReplaced(design, options) ? merge + " && cibadmin -R -o rsc_defaults -x THIS-FILE" : merge;
+        return lines;
+    }
+
+    private static List<String> comments(List<String> lines) {
+        return lines.stream().map(XmlText::comment).toList();
     }
 }

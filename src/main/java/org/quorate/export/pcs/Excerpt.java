@@ -78,10 +78,10 @@ final class Excerpt {
         if (!options.needs().isEmpty()) {
             text.comment("Objects that the selection only needs are created if they are missing. Their values are not compared.");
         }
-        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList()).write(cib, text);
         if (replacesDefaults) {
             BuildText.withoutInitialSet("work.xml").forEach(text::line);
         }
+        new ExistingObjectCheck(topology, options, parts.stream().flatMap(part -> part.steps().stream()).toList()).write(cib, text);
         RepeatableSteps steps = new RepeatableSteps(topology, Spelling.excerpt(version), text);
         String title = "";
         for (Part part : parts) {

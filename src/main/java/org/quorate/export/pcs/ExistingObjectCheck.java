@@ -1,21 +1,25 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.XPaths.where;
+import static org.quorate.export.cib.XPaths.where;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Resources;
 import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
 import org.quorate.designfile.OperationsByAgent;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.cib.CibElements;
+import org.quorate.export.cib.MergeConflicts;
+import org.quorate.export.cib.XPaths;
 import org.quorate.export.pcs.StatedValues.StatedValue;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -52,7 +56,7 @@ final class ExistingObjectCheck {
     private final Set<ElementId> written = new HashSet<>();
     /// The objects that the user has chosen, and the resources inside them.
     private final Set<ElementId> chosen = new HashSet<>();
-    private final Set<ElementId> writtenAsXml = new HashSet<>();
+    private final List<Step.Insert> mergedValues = new ArrayList<>();
 
     /// @param steps those of the excerpt
     ExistingObjectCheck(Topology topology, ExportOptions options, List<Step> steps) {
@@ -60,8 +64,8 @@ final class ExistingObjectCheck {
         writers = new RuntimeWriters(topology);
         for (Step step : steps) {
             written.addAll(step.from());
-            if (step instanceof Step.Insert) {
-                writtenAsXml.addAll(step.from());
+            if (step instanceof Step.Insert insert && RepeatableSteps.setsValues(insert)) {
+                mergedValues.add(insert);
             }
         }
         for (ElementId id : written) {
@@ -95,6 +99,7 @@ final class ExistingObjectCheck {
                         lines.addAll(ownersOfMembers(element));
                     });
         }
+        mergedValues.forEach(insert -> lines.addAll(conflicts(insert)));
         if (!lines.isEmpty()) {
             text.line("");
             text.comment("Compare the objects that already exist");
@@ -117,6 +122,13 @@ final class ExistingObjectCheck {
                 : Optional.empty();
         String path = pathOfAnyName.orElse(xml.name() + where("id", xml.attribute("id").orElseThrow()));
         return requiring(ConfigurationValues.key("", xml).title(), path, values);
+    }
+
+    private static List<String> conflicts(Step.Insert insert) {
+        XmlElement section = new XmlElement(insert.section(), Map.of(), XmlText.tryParse(insert.xml()).stream().toList());
+        List<StatedValue> values = MergeConflicts.of(section).stream()
+                .map(path -> new StatedValue("no " + path + ", which cibadmin would duplicate", "not(//" + path + ")")).toList();
+        return values.isEmpty() ? List.of() : requiring("section " + insert.section(), insert.section(), values);
     }
 
     /// pcs would take a member out of another group, and delete that group with its settings if it is then empty.
@@ -164,7 +176,7 @@ final class ExistingObjectCheck {
         return List.of();
     }
 
-    private List<StatedValue> members(Element element) {
+    private static List<StatedValue> members(Element element) {
         return switch (element) {
             case Group group -> order(group);
             case Clone clone -> List.of(onlyChild(clone.child()));
@@ -177,17 +189,13 @@ final class ExistingObjectCheck {
         return new StatedValue("resource " + name, "not((primitive|group)[@id!=" + XPaths.literal(name) + "])");
     }
 
-    /// A missing member is no difference, unless cibadmin would append it after one that must follow it.
-    private List<StatedValue> order(Group group) {
+    /// A missing member is no difference.
+    private static List<StatedValue> order(Group group) {
         List<StatedValue> values = new ArrayList<>();
         for (int index = 1; index < group.members().size(); index++) {
             String name = group.members().get(index);
             List<String> earlier = group.members().subList(0, index);
-            String member = "*" + where("id", name);
-            String isEarlier = "[" + XPaths.isOneOf("id", earlier) + "]";
-            String condition = writtenAsXml.contains(group.id()) ? "not(%s[count(preceding-sibling::*%s)<%d])".formatted(member, isEarlier,
-                    index)
-                    : "not(%s/following-sibling::*%s)".formatted(member, isEarlier);
+            String condition = "not(*%s/following-sibling::*[%s])".formatted(where("id", name), XPaths.isOneOf("id", earlier));
             values.add(new StatedValue(name + " after " + String.join(", ", earlier), condition));
         }
         return values;

@@ -1,11 +1,16 @@
 package org.quorate.export.pcs;
 
-import static org.quorate.export.pcs.XPaths.where;
+import static org.quorate.export.cib.XPaths.where;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
+import org.quorate.export.pcs.command.ResourceSteps;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
@@ -18,6 +23,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
@@ -33,6 +39,10 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
             has() { CIB_file=work.xml cibadmin --query --xpath "//configuration//$1" >/dev/null 2>&1; }
             is_new() { if has "$1"; then echo "Already exists: $1"; return 1; fi; }""";
 
+    /// Without `--allow-create`, cibadmin finds the resource at any depth, and fails if it is missing.
+    private static final String MERGE_INTO_RESOURCE = "CIB_file=work.xml cibadmin --modify -o resources --xml-text ";
+    private static final Set<String> SECTIONS_OF_VALUES = Set.of("nodes", "crm_config", "rsc_defaults", "op_defaults");
+
     /// Consecutive steps that create the object at the same XPath; without one, they can be repeated.
     private record Block(Optional<String> path, List<Step> steps) {
     }
@@ -45,13 +55,20 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
             }
             text.line("if is_new " + ShellQuoting.word(block.path().get()) + "; then");
             text.steps(block.steps(), spelling, INDENTATION);
-            List<String> otherwise = completion(element(block.steps().getFirst()).orElseThrow(), block.path().get());
+            Step first = block.steps().getFirst();
+            List<String> otherwise = first instanceof Step.Insert insert && insert.section().equals("resources") ? completion(insert)
+                    : completion(element(first).orElseThrow(), block.path().get());
             if (!otherwise.isEmpty()) {
                 text.line("else");
                 text.inside(otherwise);
             }
             text.line("fi");
         }
+    }
+
+    /// Whether a step merges values into what every cluster may have: the entry of a node, properties or defaults.
+    static boolean setsValues(Step.Insert insert) {
+        return SECTIONS_OF_VALUES.contains(insert.section());
     }
 
     private List<Block> blocks(List<Step> steps) {
@@ -70,13 +87,22 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
         return step.from().stream().findFirst().flatMap(topology::find);
     }
 
-    /// cibadmin merges XML with an existing object. An existing VM may still have to become a guest node.
+    /// An existing VM may still have to become a guest node.
     private Optional<String> path(Step step) {
-        if (step instanceof Step.Insert) {
-            return Optional.empty();
+        if (step instanceof Step.Insert insert) {
+            return setsValues(insert) ? Optional.empty()
+                    : element(step).filter(FencingLevel.class::isInstance).flatMap(RepeatableSteps::path)
+                            .or(() -> XmlText.tryParse(insert.xml()).flatMap(RepeatableSteps::path));
         }
-        return element(step).flatMap(RepeatableSteps::path)
-                .map(path -> step.addsGuest() ? path + "//*" + where("name", "remote-node") : path);
+        return element(step).flatMap(RepeatableSteps::path).map(path -> step.addsGuest() ? asGuest(path) : path);
+    }
+
+    private static Optional<String> path(XmlElement xml) {
+        return xml.attribute("id").map(id -> xml.name() + where("id", id));
+    }
+
+    private static String asGuest(String path) {
+        return path + "//*" + where("name", "remote-node");
     }
 
     static Optional<String> path(Element element) {
@@ -123,6 +149,35 @@ record RepeatableSteps(Topology topology, Spelling spelling, ScriptText text) {
                     .add(unless(path + "/*" + where("id", member), pcs(List.of("tag", "update", tag.name(), "add", member)))));
             default -> {
             }
+        }
+        return lines;
+    }
+
+    /// The same for a resource in XML. Only its missing primitives are merged, and a VM becomes a guest node.
+    private List<String> completion(Step.Insert insert) {
+        List<String> lines = new ArrayList<>();
+        XmlText.tryParse(insert.xml()).orElseThrow().all().forEach(parent -> lines.addAll(missingMembers(parent)));
+        for (ElementId id : insert.from()) {
+            topology.find(id, Primitive.class).ifPresent(vm -> ResourceSteps.addGuest(vm)
+                    .ifPresent(words -> lines.add(unless(asGuest(path(vm).orElseThrow()), pcs(words)))));
+        }
+        return lines;
+    }
+
+    /// cibadmin appends a member, and pcs then moves it before its successor.
+    private List<String> missingMembers(XmlElement parent) {
+        List<String> lines = new ArrayList<>();
+        Optional<String> successor = Optional.empty();
+        for (XmlElement member : parent.children().stream().filter(child -> child.name().equals("primitive")).toList().reversed()) {
+            String parentId = parent.attribute("id").orElseThrow();
+            String name = member.attribute("id").orElseThrow();
+            String addition = XmlText.of(new XmlElement(parent.name(), Map.of("id", parentId), List.of(member)));
+            lines.add("if ! has %s; then".formatted(ShellQuoting.word(path(parent).orElseThrow() + "/*" + where("id", name))));
+            lines.add(INDENTATION + MERGE_INTO_RESOURCE + ShellQuoting.word(addition.replaceAll("\n *", "")));
+            successor.ifPresent(next -> lines.add(INDENTATION + pcs(List.of("resource", "group", "add", parentId, name, "--before",
+                    next))));
+            lines.add("fi");
+            successor = Optional.of(name);
         }
         return lines;
     }

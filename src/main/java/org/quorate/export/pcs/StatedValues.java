@@ -12,6 +12,7 @@ import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.change.ConfigurationValues;
+import org.quorate.export.cib.XPaths;
 import org.quorate.export.pcs.command.ResourceSteps;
 import org.quorate.export.pcs.command.Secrets;
 

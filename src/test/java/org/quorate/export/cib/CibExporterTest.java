@@ -111,8 +111,7 @@ class CibExporterTest {
                 <resources>
                   <primitive id="web" class="ocf" type="Dummy" provider="pacemaker"/>
                 </resources>
-                <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
-                <!-- If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect. -->
+                <!-- Apply this file on a cluster node with the command in its last line. Objects that already exist get these values. -->
                 <!-- cibadmin -M -c -o configuration -x THIS-FILE -->
                 """);
         assertThatThrownBy(() -> export(design(), ExportOptions.DEFAULT.withSection("nonsense"))).isInstanceOf(IllegalArgumentException.class)
@@ -147,9 +146,7 @@ class CibExporterTest {
                     </group>
                   </resources>
                 </configuration>
-                <!-- Apply this file on a cluster node. Objects that already exist get these values. -->
-                <!-- If the cluster has a value or operation under another id, it gets a duplicate, and the old value can stay in effect. -->
-                <!-- An existing group gets new members at its end, even if they come earlier here. -->
+                <!-- Apply this file on a cluster node with the command in its last line. Objects that already exist get these values. -->
                 <!-- cibadmin -M -x THIS-FILE -->
                 """);
         assertThat(result.leftOut()).containsExactly(LeftOut.of(host.id(), "The host h: a CIB does not describe hardware."));

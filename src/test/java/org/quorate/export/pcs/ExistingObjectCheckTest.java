@@ -30,6 +30,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.CibExporter;
+import org.quorate.export.cib.XPaths;
 import org.quorate.export.pcs.StatedValues.StatedValue;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;
@@ -150,14 +151,13 @@ class ExistingObjectCheckTest {
     }
 
     @Test
-    void aGroupAsXmlFailsIfItWouldGetANewMemberInTheWrongPlace() throws IOException {
-        Files.writeString(work(), cib(described("a", "c")));
-        Design inTheMiddle = described("a", "b", "c");
-        Design atTheEnd = described("a", "c", "b");
+    void aGroupAsXmlGetsEachNewMemberInItsPlace() throws IOException {
+        Files.writeString(work(), cib(described("b", "d")));
+        Design design = described("a", "b", "c", "d", "e");
 
-        assertThat(run(inTheMiddle, selection(inTheMiddle, "g")).error()).contains("group g differs", "c after a, b");
-        assertSucceeds(atTheEnd, selection(atTheEnd, "g"));
-        assertThat(Comparison.built(Files.readString(work()))).isEqualTo(Comparison.exported(atTheEnd, Map.of()));
+        assertSucceeds(design, selection(design, "c").withNeeds(design.topology()));
+
+        assertThat(Comparison.built(Files.readString(work()))).isEqualTo(Comparison.exported(design, Map.of()));
     }
 
     /// pcs cannot describe a group.

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.RealTool;
@@ -20,10 +22,15 @@ import org.quorate.export.formats.Exporters;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterElement;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Tag;
 
 /// A partial export says what it needs. Real tools run exactly its commands on the file `live.xml`.
@@ -112,14 +119,88 @@ class FragmentsTest {
         assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
     }
 
-    @Test
-    void anExistingVmBecomesAGuestNode() throws IOException {
-        start(Designs.cluster().nodes(2).resource("vm").design());
-        Design design = Designs.cluster().nodes(2).resource("vm").meta("vm", "remote-node", "guest").design();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExistingVmBecomesAGuestNode(boolean asXml) throws IOException {
+        Designs plain = Designs.cluster().nodes(2).resource("vm");
+        Designs designs = asXml ? described(plain, "vm") : plain;
+        start(designs.design());
+        Design design = designs.meta("vm", "remote-node", "guest").design();
 
         assertApplies("pcs", design, withNeeds(design, "vm"));
 
         assertThat(live()).isEqualTo(Comparison.exported(design, Map.of()));
+    }
+
+    /// The cluster has the design, with another id for one element.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            cib | a--b  | (<nvpair [^>]*id=)"[^"]*"(?= name="fake")
+            cib | a--b  | (<op [^>]*id=)"[^"]*"
+            cib | node1 | (<node [^>]*id=)"1"
+            cib | node1 | (<nvpair [^>]*id=)"[^"]*"(?= name="room")
+            cib | fence | (<fencing-level [^>]*id=)"[^"]*"
+            pcs | far   | (<nvpair [^>]*id=)"[^"]*"(?= name="rack")
+            """)
+    void xmlIsNotMergedIfItWouldDuplicateAnElement(String format, String selected, String element) throws IOException {
+        RemoteNodeEntry entry = new RemoteNodeEntry(Designs.id("entry"), "far", List.of(NvSet.of(Nv.of("rack", "b"))), List.of(),
+                Foreign.NONE);
+        Design design = Designs.cluster().nodes(2).resource("a--b").param("a--b", "fake", "s3cret").operation("a--b", "monitor", "10s")
+                .attribute("node1", "room", "a").remote("far").with(entry).fence("fence", "fence_ipmilan", "node1")
+                .level("node1", 1, "fence").design();
+        ExportOptions options = ExportOptions.DEFAULT.withSelect(design.topology().all(ClusterElement.class)
+                .filter(each -> each.name().equals(selected) || each instanceof FencingLevel).map(ClusterElement::id).toList());
+        start(design);
+        assertApplies(format, design, options);
+        Path live = folder.resolve("live.xml");
+        String before = export("cib", design, ExportOptions.DEFAULT).replaceFirst(element, "$1\"other\"");
+        Files.writeString(live, before);
+
+        Outcome outcome = apply(format, design, options);
+
+        assertThat(outcome.exit()).as(outcome.said()).isOne();
+        assertThat(outcome.said()).containsAnyOf("Conflicts with: id=\"other\"", "would duplicate").doesNotContain("s3cret");
+        assertThat(live).hasContent(before);
+    }
+
+    @Test
+    void aCibFragmentAddsAMemberOnlyAtTheEndOfItsGroup() throws IOException {
+        start(Designs.cluster().nodes(2).resource("a").resource("c").group("g", "a", "c").design());
+        String before = live();
+        Design inTheMiddle = Designs.cluster().nodes(2).resource("a").resource("b").resource("c").group("g", "a", "b", "c").design();
+        Design atTheEnd = Designs.cluster().nodes(2).resource("a").resource("b").resource("c").group("g", "a", "c", "b").design();
+
+        Outcome outcome = apply("cib", inTheMiddle, ExportOptions.DEFAULT.withSelect(ids(inTheMiddle, "b")));
+
+        assertThat(outcome.exit()).isOne();
+        assertThat(outcome.error()).startsWith("Not applied. Conflicts with: id=\"c\"");
+        assertThat(live()).isEqualTo(before);
+        assertApplies("cib", atTheEnd, ExportOptions.DEFAULT.withSelect(ids(atTheEnd, "b")));
+        assertThat(live()).isEqualTo(Comparison.exported(atTheEnd, Map.of()));
+    }
+
+    @Test
+    void aPcsSelectionAddsOnlyWhatIsMissingToAResourceInXml() throws IOException {
+        start(clonedGroup("Stopped", "a"));
+        Path live = folder.resolve("live.xml");
+        Files.writeString(live, Files.readString(live).replace("a-instance_attributes", "other"));
+        Design design = clonedGroup("Started", "a", "b");
+
+        assertApplies("pcs", design, withNeeds(design, "all"));
+
+        assertThat(live()).isEqualTo(Comparison.exported(clonedGroup("Stopped", "a", "b"), Map.of()));
+    }
+
+    private static Design clonedGroup(String role, String... members) {
+        Designs designs = Designs.cluster().nodes(2);
+        List.of(members).forEach(designs::resource);
+        return described(designs, "a").param("a", "fake", "x").meta("a", "target-role", role).group("g", members).clone("all", "g")
+                .design();
+    }
+
+    /// pcs cannot describe a resource, so it is written as XML.
+    private static Designs described(Designs designs, String name) {
+        return designs.change(Primitive.class, name, each -> Components.with(each, "description", Optional.of("d")));
     }
 
     @Test

@@ -172,8 +172,7 @@ public final class ResourceSteps {
         if (!primitive.utilization().isEmpty()) {
             steps.add(say(primitive, words("resource", "utilization", primitive.name()), Pairs.of(primitive.utilization())));
         }
-        primitive.guestNode().ifPresent(node -> steps.add(say(primitive, words("cluster", "node", "add-guest", node, primitive.name()),
-                guestOptions(primitive, node))));
+        addGuest(primitive).ifPresent(words -> steps.add(say(primitive, words, List.of())));
         return steps;
     }
 
@@ -198,6 +197,12 @@ public final class ResourceSteps {
     /// The guest node that a resource makes, with how it is reached; empty: none.
     public static List<String> guest(Primitive primitive) {
         return primitive.guestNode().map(node -> Stream.concat(Stream.of(node), guestOptions(primitive, node).stream()).toList()).orElse(List.of());
+    }
+
+    /// The command that makes a guest node of a VM; empty for any other resource.
+    public static Optional<List<String>> addGuest(Primitive primitive) {
+        return primitive.guestNode().map(node -> Stream.concat(Stream.of("cluster", "node", "add-guest", node, primitive.name()),
+                guestOptions(primitive, node).stream()).toList());
     }
 
     /// Without an address pcs would take one from the machine on which it runs; Pacemaker's default is the node's name.

@@ -1,0 +1,27 @@
+package org.quorate.export.cib;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/// Writes parts of XPath 1.0 expressions, whose strings have no escapes.
+public final class XPaths {
+
+    private XPaths() {
+    }
+
+    /// The result has no two dashes in a row, so it can stand in an XML comment.
+    public static String literal(String text) {
+        String pieces = text.replace("\"", "\",'\"',\"").replaceAll("-(?=-)", "-\",\"");
+        return pieces.equals(text) ? "\"" + text + "\"" : "concat(\"" + pieces + "\")";
+    }
+
+    /// Returns a predicate, with its brackets.
+    public static String where(String attribute, String value) {
+        return "[@" + attribute + "=" + literal(value) + "]";
+    }
+
+    /// Returns a condition, without brackets.
+    public static String isOneOf(String attribute, Collection<String> values) {
+        return values.stream().map(value -> "@" + attribute + "=" + literal(value)).collect(Collectors.joining(" or "));
+    }
+}
