@@ -97,13 +97,17 @@ require_secrets() {
 
 [[ ${1-} != setup && ${1-} != build ]] || require_secrets SECRET_BMC
 
-# prepare_offline: lets build use a CIB file on any computer. An empty CIB gets the cluster nodes.
+# prepare_offline: lets build use a CIB file on any computer. An empty CIB gets what a new cluster has after setup.
 prepare_offline() {
     allow_missing_agents
-    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text '<nodes>
+    if ! grep -q '<node ' before.xml; then
+        CIB_file=before.xml cibadmin --replace -o nodes --xml-text '<nodes>
   <node id="1" uname="node1"/>
   <node id="2" uname="node2"/>
 </nodes>'
+        pcs -f before.xml cluster node add-remote --no-default-ops remote1 10.9.0.10
+        pcs -f before.xml resource op remove remote1 monitor
+    fi
     grep -q 'type="remote"' before.xml ||
         echo 'new.xml will lack the remote nodes, because setup adds them to a running cluster.' >&2
 }

@@ -97,10 +97,15 @@ final class PlainScript {
         String xml = ShellQuoting.block(XmlText.of(new XmlElement("nodes", Map.of(), nodes)).strip());
         text.lines("""
 
-                # prepare_offline: lets build use a CIB file on any computer. An empty CIB gets the cluster nodes.
+                # prepare_offline: lets build use a CIB file on any computer. An empty CIB gets what a new cluster has after setup.
                 prepare_offline() {
                     allow_missing_agents
-                    grep -q '<node ' before.xml || CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s""".formatted(xml));
+                    if ! grep -q '<node ' before.xml; then
+                        CIB_file=before.xml cibadmin --replace -o nodes --xml-text %s""".formatted(xml));
+        Spelling onTheCopy = new Spelling("pcs -f before.xml", "CIB_file=before.xml cibadmin --modify --allow-create -o %s --xml-text %s",
+                "# %s", true, plan.secrets(), version);
+        parts(true).forEach(part -> text.steps(part.steps(), onTheCopy, INDENTATION.repeat(2)));
+        text.line(INDENTATION + "fi");
         if (parts(true).stream().anyMatch(Part::addsRemoteNodes)) {
             text.line(INDENTATION + "grep -q 'type=\"remote\"' before.xml ||");
             text.line(INDENTATION.repeat(2)

@@ -11,6 +11,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.model.Tag;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
@@ -36,7 +37,10 @@ final class Res18EmptyGroup extends BuiltInRule {
                 .filter(primitive -> primitive.agent().equals(AgentName.OF_TEMPLATE) && primitive.template().isEmpty())
                 .map(primitive -> Problem.of("Primitive %s has no agent.".formatted(primitive.name()), primitive.id()).withCase("no-agent")
                         .because("Pacemaker rejects the CIB."));
-        return Stream.of(emptyGroups(facts), malformed, misplaced, withoutAgent).flatMap(problems -> problems);
+        Stream<Problem> emptyTags = facts.topology().all(Tag.class).filter(tag -> tag.references().isEmpty())
+                .map(tag -> Problem.of("Tag %s has no members.".formatted(tag.name()), tag.id())
+                        .because("Pacemaker rejects a CIB with an empty tag.").fix(Remedy.remove(tag)));
+        return Stream.of(emptyGroups(facts), emptyTags, malformed, misplaced, withoutAgent).flatMap(problems -> problems);
     }
 
     private static Optional<String> fault(Preserved resource) {

@@ -117,9 +117,9 @@ class PlainScriptTest {
         RealTool.require("pcs");
         Design design = Designs.cluster().nodes(2).links(1).remote("far").design();
         Design forOldPcs = design.withInfo(Components.with(design.info(), "pcs", Optional.of("0.10")));
-        Files.writeString(folder.resolve("empty.xml"), Comparison.withNodes(0));
+        Files.writeString(folder.resolve("cib.xml"), Comparison.withNodes(2));
 
-        Outcome outcome = new ScriptRun(folder, export(forOldPcs)).run(Map.of(), "build", "empty.xml");
+        Outcome outcome = new ScriptRun(folder, export(forOldPcs)).run(Map.of(), "build", "cib.xml");
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(outcome.error()).contains("Warning: this script is for pcs 0.10.", "new.xml will lack the remote nodes");

@@ -12,6 +12,8 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.model.Foreign;
+import org.quorate.model.Tag;
 import org.quorate.rules.RuleVerdict;
 
 class Res18EmptyGroupTest {
@@ -21,6 +23,12 @@ class Res18EmptyGroupTest {
     @Test
     void empty() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).group("g")).finds(on("g")).about("g").everyFixRemoves();
+    }
+
+    @Test
+    void anEmptyTag() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).with(new Tag(Designs.id("t"), "t", List.of(), Foreign.NONE))).finds(on("t"))
+                .everyFixRemoves();
     }
 
     @Test
