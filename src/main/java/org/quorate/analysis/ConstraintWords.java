@@ -16,6 +16,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
+import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
@@ -96,6 +97,12 @@ public final class ConstraintWords {
     }
 
     private void look(Constraint constraint) {
+        for (ResourceSet set : constraint.resourceSets()) {
+            flag(constraint, "sequential", set.option("sequential"));
+            flag(constraint, "require-all", set.option("require-all"));
+            word(constraint, "role", set.option("role"), ROLES);
+            word(constraint, "action", set.option("action"), ACTIONS);
+        }
         switch (constraint) {
             case LocationConstraint location -> {
                 word(location, "role", location.role(), ROLES);
@@ -119,18 +126,19 @@ public final class ConstraintWords {
                 word(order, "firstAction", order.firstAction(), ACTIONS);
                 word(order, "thenAction", order.thenAction(), ACTIONS);
                 word(order, "kind", order.kind(), KINDS);
-                flag(order, order.symmetrical());
+                orderFlags(order, order.symmetrical(), order.foreign());
             }
             case OrderSetConstraint sets -> {
                 word(sets, "kind", sets.kind(), KINDS);
-                flag(sets, sets.symmetrical());
+                orderFlags(sets, sets.symmetrical(), sets.foreign());
             }
             case TicketConstraint ticket -> word(ticket, "lossPolicy", ticket.lossPolicy(), LOSSES);
         }
     }
 
     private void word(Constraint constraint, String option, Optional<String> value, List<String> known) {
-        value.ifPresent(text -> PacemakerWords.unknown(text, known).ifPresent(expected -> add(constraint, option, text, expected)));
+        value.ifPresent(text -> PacemakerWords.unknown(text, known).or(() -> PacemakerWords.inOtherCase(text, known))
+                .ifPresent(expected -> add(constraint, option, text, expected)));
     }
 
     private void score(Constraint constraint, Optional<Score> score) {
@@ -138,8 +146,13 @@ public final class ConstraintWords {
                 .ifPresent(each -> add(constraint, "score", each.text(), PacemakerWords.expected(each.text(), SCORES)));
     }
 
-    private void flag(Constraint constraint, Optional<String> value) {
-        value.ifPresent(text -> PacemakerWords.misspeltFlag(text).ifPresent(expected -> add(constraint, "symmetrical", text, expected)));
+    private void orderFlags(Constraint order, Optional<String> symmetrical, Foreign foreign) {
+        flag(order, "symmetrical", symmetrical);
+        flag(order, "require-all", Optional.ofNullable(foreign.attributes().get("require-all")));
+    }
+
+    private void flag(Constraint constraint, String option, Optional<String> value) {
+        value.ifPresent(text -> PacemakerWords.misspeltSchemaFlag(text).ifPresent(expected -> add(constraint, option, text, expected)));
     }
 
     private void add(Constraint constraint, String option, String value, String expected) {

@@ -8,12 +8,15 @@ import java.util.regex.Pattern;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterType;
+import org.quorate.model.Bundle;
 import org.quorate.model.Cluster;
+import org.quorate.model.ClusterElement;
 import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.Template;
 import org.quorate.model.Topology;
 
 /// Finds numbers and times of the CIB that Pacemaker does not read, or of which it reads the beginning only.
@@ -46,6 +49,7 @@ final class PacemakerValues {
         values.look(List.of(), "the resource defaults", cluster.resourceDefaults(), OptionCatalogue.PRIMITIVE_META::find);
         values.look(List.of(), "the operation defaults", cluster.operationDefaults(), OptionCatalogue.OPERATION::find);
         topology.all(Resource.class).forEach(values::look);
+        topology.all(Template.class).forEach(template -> template.operationSet().list().forEach(each -> values.look(template, each)));
         values.unread.addAll(ConstraintWords.unread(topology));
         return List.copyOf(values.unread);
     }
@@ -63,18 +67,33 @@ final class PacemakerValues {
                 }
             }
             primitive.operations().forEach(operation -> look(primitive, operation));
+        } else if (resource instanceof Bundle bundle) {
+            bundle.network().map(network -> network.options().get("add-host")).ifPresent(value -> PacemakerWords.misspeltSchemaFlag(value)
+                    .ifPresent(expected -> unread.add(PacemakerWords.unread(subject, bundle.name(), "add-host", value, expected))));
         }
     }
 
-    private void look(Primitive primitive, Operation operation) {
-        String owner = operation.name() + " of " + primitive.name();
-        look(List.of(primitive.id()), owner, "interval", ParameterType.TIME, operation.interval(), Optional.empty());
+    private void look(ClusterElement resource, Operation operation) {
+        String owner = operation.name() + " of " + resource.name();
+        List<ElementId> subject = List.of(resource.id());
+        look(subject, owner, "interval", ParameterType.TIME, operation.interval(), Optional.empty());
         operation.options().forEach((option, value) -> OptionCatalogue.OPERATION.find(option)
                 .ifPresent(known -> {
-                    look(List.of(primitive.id()), owner, option, known.type(), value, known.preset());
-                    word(List.of(primitive.id()), owner, known, value);
+                    look(subject, owner, option, known.type(), value, known.preset());
+                    expectedBySchema(known, value)
+                            .ifPresent(expected -> unread.add(PacemakerWords.unread(subject, owner, option, value, expected)));
                 }));
-        look(List.of(primitive.id()), owner, operation.meta(), OptionCatalogue.OPERATION::find);
+        look(subject, owner, operation.meta(), OptionCatalogue.OPERATION::find);
+    }
+
+    /// The schema checks the options of an operation, unlike the values in a set.
+    private static Optional<String> expectedBySchema(Parameter option, String value) {
+        return switch (option.type()) {
+            case BOOLEAN -> PacemakerWords.misspeltSchemaFlag(value);
+            case SELECT ->
+                    PacemakerWords.inOtherCase(value, option.choices()).or(() -> PacemakerWords.misspelt(value, option.choices()));
+            default -> Optional.empty();
+        };
     }
 
     private void look(List<ElementId> subject, String owner, List<NvSet> sets, Function<String, Optional<Parameter>> known) {

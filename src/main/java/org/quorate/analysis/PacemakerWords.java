@@ -15,6 +15,8 @@ final class PacemakerWords {
     private static final Map<String, String> ELSEWHERE = Map.of("primary", "Promoted", "leader", "Promoted", "secondary", "Unpromoted",
             "replica", "Unpromoted", "standby", "Unpromoted", "inf", "INFINITY", "-inf", "-INFINITY", "infinite", "INFINITY");
 
+    private static final List<String> SCHEMA_FLAGS = List.of("true", "false", "1", "0");
+
     private PacemakerWords() {
     }
 
@@ -22,6 +24,12 @@ final class PacemakerWords {
     static Optional<String> misspeltFlag(String value) {
         return CibBoolean.isTrue(value) || CibBoolean.isFalse(value) ? Optional.empty()
                 : Optional.of(expected(value, List.of("true", "false")));
+    }
+
+    /// The same for an attribute of an XML element, where the schema's type is stricter than Pacemaker's own reading.
+    static Optional<String> misspeltSchemaFlag(String value) {
+        return SCHEMA_FLAGS.contains(value.strip()) ? Optional.empty()
+                : misspeltFlag(value).or(() -> Optional.of(Boolean.toString(CibBoolean.isTrue(value))));
     }
 
     /// Other words than these may be those of a newer Pacemaker, so only a likely slip of the keyboard is one.
@@ -35,6 +43,11 @@ final class PacemakerWords {
     /// @param known all that there are
     static Optional<String> unknown(String value, List<String> known) {
         return known.stream().anyMatch(value::equalsIgnoreCase) ? Optional.empty() : Optional.of(expected(value, known));
+    }
+
+    /// Returns the spelling that the schema requires, if the value differs from it only in case.
+    static Optional<String> inOtherCase(String value, List<String> known) {
+        return known.stream().filter(word -> word.equalsIgnoreCase(value) && !word.equals(value)).findFirst();
     }
 
     static String expected(String value, List<String> known) {

@@ -37,7 +37,7 @@ final class Ops09NumbersOfPacemaker extends BuiltInRule {
         Unread first = same.getFirst();
         String owners = Names.first(same.stream().map(Unread::owner).distinct().toList(), MOST_OWNERS);
         String taken = first.taken().map("Pacemaker uses %s instead."::formatted)
-                .orElse("Pacemaker cannot read the value, so the setting has no effect.");
+                .orElse("Pacemaker ignores the setting, or its schema rejects the whole configuration.");
         Problem problem = Problem.of("%s has the invalid value \"%s\" in %s; expected %s."
                 .formatted(first.option(), first.value(), owners, first.expected()),
                 same.stream().flatMap(unread -> unread.subjects().stream()).distinct().toList()).at(first.option(), first.value())
