@@ -102,8 +102,9 @@ public final class AnsibleExporter implements Exporter {
         List<Object> after = new ArrayList<>(new CibTasks(facts, rest, joins, version, text).tasks());
         sbd.ifPresent(settings -> after.addAll(settings.tasksAfterRole()));
         text.entry("  ", "post_tasks", after);
-        return new ExportResult(text.text(), leftOut, text.origins())
-                .withWarnings(PcsRefusals.of(topology, plan.parts(), PcsRefusals.WILL_REFUSE));
+        List<String> refusals = new ArrayList<>(PcsRefusals.ofLinks(topology, version));
+        refusals.addAll(PcsRefusals.of(topology, plan.parts(), PcsRefusals.WILL_REFUSE));
+        return new ExportResult(text.text(), leftOut, text.origins(), refusals);
     }
 
     private static void comment(AnsibleText text, String sentence) {

@@ -54,6 +54,7 @@ public final class PcsExporter implements Exporter {
             return new Excerpt(plan, version, options).render(exported, stated, InitialDefaults.areReplaced(design, options));
         }
         List<String> refusals = new ArrayList<>(options.target().isPresent() ? List.of() : UnknownPlatform.warnings(design.topology()));
+        plan.setup().ifPresent(_ -> refusals.addAll(PcsRefusals.ofLinks(exported, version)));
         refusals.addAll(PcsRefusals.of(exported, plan.parts(), embedsCib ? "pcs would refuse" : PcsRefusals.WILL_REFUSE));
         Optional<EmbeddedCib> embedded = embedsCib
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();

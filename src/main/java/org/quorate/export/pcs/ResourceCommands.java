@@ -22,6 +22,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
@@ -206,7 +207,8 @@ final class ResourceCommands {
         UndeclaredNames undeclared = new UndeclaredNames(is);
         List<Nv> forced = undeclared.parameters().stream().filter(pair -> !NvSet.names(was.instanceAttributes(), pair.name())).toList();
         words.removeAll(forced.stream().map(Pairs::word).toList());
-        operations.ifPresent(changed -> words.addAll(changed.options()));
+        List<Operation> updated = operations.map(ValueWords.Operations::updated).orElse(List.of());
+        words.addAll(Pairs.operations(updated.stream().filter(operation -> !undeclared.needsForce(operation)).toList()));
         List<String> meta = ValueWords.pairs(was.metaAttributes(), is.metaAttributes(), ResourceSteps.GUEST);
         if (!meta.isEmpty()) {
             words.add("meta");
@@ -216,6 +218,7 @@ final class ResourceCommands {
             say(is, Stream.concat(Stream.of(is.isFenceDevice() ? "stonith" : "resource", "update", is.name()), words.stream()).toList());
         }
         steps.addAll(undeclared.setParameters(forced));
+        updated.stream().filter(undeclared::needsForce).map(undeclared::update).forEach(steps::add);
         operations.ifPresent(
                 changed -> changed.gone().forEach(index -> say(is, Stream.concat(version.removeOperation(is.isFenceDevice()).stream(),
                         Stream.of(operationId(was, index))).toList())));
@@ -228,8 +231,7 @@ final class ResourceCommands {
                 lost.add(node);
                 say(is, List.of("cluster", "node", "remove-guest", node));
             });
-            is.guestNode().ifPresent(node -> say(is, Stream.concat(Stream.of("cluster", "node", "add-guest", node, is.name()),
-                    ResourceSteps.guestOptions(is, node).stream()).toList()));
+            ResourceSteps.addGuest(is).ifPresent(command -> say(is, command));
         }
     }
 

@@ -45,11 +45,11 @@ final class ValueWords {
 
     /// Operations that change.
     ///
-    /// @param options `op NAME ...`, for the command that updates a resource
+    /// @param updated those that are new or have other values, without ids
     /// @param gone    the places of those in the old list that go
-    record Operations(List<String> options, List<Integer> gone) {
+    record Operations(List<Operation> updated, List<Integer> gone) {
         Operations {
-            options = List.copyOf(options);
+            updated = List.copyOf(updated);
             gone = List.copyOf(gone);
         }
     }
@@ -59,7 +59,7 @@ final class ValueWords {
         Set<String> names = new LinkedHashSet<>();
         after.forEach(operation -> names.add(operation.name()));
         before.forEach(operation -> names.add(operation.name()));
-        List<String> options = new ArrayList<>();
+        List<Operation> updated = new ArrayList<>();
         List<Integer> gone = new ArrayList<>();
         for (String name : names) {
             List<Operation> old = before.stream().filter(operation -> operation.name().equals(name)).toList();
@@ -70,12 +70,12 @@ final class ValueWords {
             if (now.isEmpty()) {
                 IntStream.range(0, before.size()).filter(i -> before.get(i).name().equals(name)).forEach(gone::add);
             } else if (old.size() <= 1 && now.size() == 1) {
-                options.addAll(Pairs.operations(List.of(now.getFirst().withId(Optional.empty()))));
+                updated.add(now.getFirst().withId(Optional.empty()));
             } else {
                 return Optional.empty();
             }
         }
-        return Optional.of(new Operations(options, gone));
+        return Optional.of(new Operations(updated, gone));
     }
 
     private static String meaning(Operation operation) {

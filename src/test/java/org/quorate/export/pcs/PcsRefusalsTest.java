@@ -14,13 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
@@ -79,8 +82,8 @@ class PcsRefusalsTest {
         Outcome outcome = build(result.text(), emptyCib());
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
-        assertThat(result.text().lines().filter(line -> line.contains("pcs -f new.xml --force"))).hasSize(4)
-                .noneMatch(line -> line.contains("web"));
+        assertThat(result.text().lines().filter(line -> line.contains("pcs -f new.xml --force"))).hasSize(6)
+                .noneMatch(line -> line.contains("trace_ra"));
         assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(design, Map.of()));
     }
 
@@ -97,6 +100,51 @@ class PcsRefusalsTest {
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(script).contains("new resource update web old=2 fake=x\n", "new --force resource update web young=3\n");
         assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(after, Map.of()));
+    }
+
+    @Test
+    void aChangeScriptForcesOnlyTheUndeclaredOperations() throws IOException {
+        Design before = unfenced().resource("ip", "ocf:heartbeat:IPaddr2").param("ip", "ip", "192.0.2.1").operation("ip", "monitor", "10s")
+                .operation("ip", "reload", "0s", "timeout", "20s").design();
+        Design after = unfenced().resource("ip", "ocf:heartbeat:IPaddr2").param("ip", "ip", "192.0.2.1").operation("ip", "monitor", "20s")
+                .operation("ip", "reload", "0s", "timeout", "40s").operation("ip", "notify", "0s", "timeout", "5s").design();
+        assertThat(build(new PcsExporter().export(before, PLAIN).text(), emptyCib()).exit()).isZero();
+        String script = ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text();
+
+        Outcome outcome = build(script, Files.copy(folder.resolve("new.xml"), folder.resolve("first.xml")));
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(script).contains("new resource update ip op monitor interval=20s\n",
+                "new --force resource update ip op reload timeout=40s\n", "new --force resource update ip op notify timeout=5s\n");
+        assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(after, Map.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0.12 | knet_ping_interval: 199, knet_ping_timeout: 200  | ping_interval is 199; expected at least 200
+            0.12 | knet_ping_interval: 1000, knet_ping_timeout: 100 | ping_timeout is 100; expected at least 200
+            0.11 | knet_ping_interval: 100                          | set both ping_interval and ping_timeout
+            0.11 | knet_transport: tcp                              | transport is tcp; expected one of sctp, udp
+            0.11 | mcastport: 0, knet_link_priority: 255            | mcastport is 0; expected a port
+            0.11 | ttl: 2                                           | ttl does not apply to the transport knet
+            """)
+    void aRefusedLinkOptionIsPredicted(String pcs, String options, String problem) throws UnusableFileException {
+        String text = """
+                quorate: 7
+                design: {pcs: "%s"}
+                cluster:
+                  name: ash
+                  corosync: {links: [{number: 0, options: {%s}}]}
+                  nodes: [{node: ash1..ash2, addresses: ["192.0.2.{n}"]}]
+                """;
+        Design design = DesignText.parse("ash.yaml", text.formatted(pcs, options)).design();
+        Design before = DesignText.parse("ash.yaml", text.formatted(pcs, "")).design();
+        String warning = "pcs will refuse Corosync link 0: " + problem;
+
+        assertThat(new PcsExporter().export(design, PLAIN).warnings()).singleElement().asString().startsWith(warning);
+        assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).warnings()).singleElement().asString().startsWith(warning);
+        assertThat(ChangeScript.of(before, design, List.of(), ExportOptions.DEFAULT).text()).contains(warning);
+        assertThat(ChangeScript.of(design, design, List.of(), ExportOptions.DEFAULT).text()).doesNotContain(warning);
     }
 
     static Stream<Arguments> refused() {

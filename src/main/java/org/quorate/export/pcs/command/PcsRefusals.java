@@ -15,11 +15,13 @@ import org.quorate.agents.AgentMetadata;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Actions;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
+import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -30,7 +32,8 @@ import org.quorate.model.Topology;
 /// Predicts from the agent catalogue which commands of a plan pcs refuses. The script forces none of them. pcs does not check what the
 /// script adds as XML, or the values of an agent's parameters.
 ///
-/// Source: pcs 0.11.5 lib/cib/resource/primitive.py, operations.py and guest_node.py, lib/cluster_property.py, resource.py
+/// Source: pcs 0.11.5 lib/cib/resource/primitive.py, operations.py and guest_node.py, lib/cluster_property.py, resource.py;
+/// pcs 0.12.3 lib/corosync/config_validators.py
 public final class PcsRefusals {
 
     /// The values that pcs accepts for an option.
@@ -58,6 +61,17 @@ public final class PcsRefusals {
     private static final Accepted FLAG = Accepted.oneOf(List.of("true", "false", "1", "0"));
     private static final Map<String, Accepted> OPERATION_OPTIONS = Map.of("enabled", FLAG, "record-pending", FLAG, "on-fail",
             Accepted.oneOf(List.of("block", "demote", "fence", "ignore", "restart", "restart-container", "standby", "stop")));
+
+    private static final Accepted COUNT = Accepted.matching("\\d+", "a whole number");
+    private static final Accepted BYTE = Accepted.matching("0*(1?\\d?\\d|2[0-4]\\d|25[0-5])", "a number from 0 to 255");
+    private static final Accepted ADDRESS = Accepted.matching("[\\d.]+|\\p{XDigit}*:\\S*", "an IP address");
+    private static final Map<String, Accepted> KNET_LINK = Map.of("link_priority", BYTE, "mcastport", PORT, "ping_interval", COUNT,
+            "ping_precision", COUNT, "ping_timeout", COUNT, "pong_count", COUNT, "transport", Accepted.oneOf(List.of("sctp", "udp")));
+    private static final Map<String, Accepted> UDP_LINK = Map.of("bindnetaddr", ADDRESS, "broadcast", Accepted.oneOf(List.of("0", "1")),
+            "mcastaddr", ADDRESS, "mcastport", PORT, "ttl", BYTE);
+    private static final Set<String> PING_TIMES = Set.of("ping_interval", "ping_timeout");
+    private static final Accepted NEWER_PING_TIME =
+            Accepted.matching("0*([2-9]\\d\\d|[1-9]\\d{3,})", "at least 200 (ms) from pcs 0.12.2 on");
 
     /// Pacemaker supplies these to a fence agent, so pcs does not require them.
     private static final Set<String> SUPPLIED_BY_PACEMAKER = Set.of("action", "port", "plug");
@@ -88,6 +102,40 @@ public final class PcsRefusals {
         topology.all(Clone.class).filter(clone -> created.contains(clone.id())).forEach(clone -> found.add(clone.name(),
                 resources.primitives(clone).flatMap(primitive -> cloneOptions(clone, primitive.agent()))));
         return found.refusals.stream().map(refusal -> opening + " " + refusal).toList();
+    }
+
+    /// The same for the options of Corosync's links, which `cluster setup` and `cluster link` check.
+    public static List<String> ofLinks(Topology topology, PcsVersion version) {
+        String transport = ClusterSoftware.of(topology).exportedTransport();
+        PcsRefusals found = new PcsRefusals();
+        for (Corosync.Link link : topology.cluster().corosync().links()) {
+            found.add("Corosync link " + link.number(), linkOptions(SetupWords.options(link), transport, version).stream());
+        }
+        return found.refusals.stream().map(refusal -> WILL_REFUSE + " " + refusal).toList();
+    }
+
+    /// The same for a change, without what the running cluster already has.
+    public static List<String> ofChangedLinks(Topology before, Topology after, PcsVersion version) {
+        List<String> present = ofLinks(before, version);
+        return ofLinks(after, version).stream().filter(refusal -> !present.contains(refusal)).toList();
+    }
+
+    private static List<String> linkOptions(Map<String, String> options, String transport, PcsVersion version) {
+        Map<String, Accepted> known = transport.equals("knet") ? KNET_LINK : UDP_LINK;
+        List<String> problems = new ArrayList<>();
+        options.forEach((name, value) -> {
+            Accepted accepted = known.get(name);
+            if (accepted != null) {
+                boolean hasMinimum = version == PcsVersion.V0_12 && PING_TIMES.contains(name);
+                (hasMinimum ? NEWER_PING_TIME : accepted).problem(name, value).forEach(problems::add);
+            } else if (SetupWords.LINK.contains(name)) {
+                problems.add("%s does not apply to the transport %s.".formatted(name, transport));
+            }
+        });
+        if (PING_TIMES.stream().filter(known::containsKey).filter(options::containsKey).count() == 1) {
+            problems.add("set both ping_interval and ping_timeout, or neither.");
+        }
+        return problems;
     }
 
     private void add(String subject, Stream<String> problems) {

@@ -35,7 +35,7 @@ public final class SetupWords {
             "heartbeat_failures_allowed", "hold", "join", "max_messages", "max_network_delay", "merge", "miss_count_const", "send_join",
             "seqno_unchanged_const", "token", "token_coefficient", "token_retransmit", "token_retransmits_before_loss_const", "window_size");
     public static final Set<String> QUORUM = Set.of("auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all");
-    private static final Set<String> LINK = Set.of("link_priority", "mcastport", "ping_interval", "ping_precision", "ping_timeout",
+    static final Set<String> LINK = Set.of("link_priority", "mcastport", "ping_interval", "ping_precision", "ping_timeout",
             "pong_count", "transport", "bindnetaddr", "broadcast", "mcastaddr", "ttl");
     private static final Set<String> NET = Set.of("algorithm", "connect_timeout", "force_ip_version", "host", "port", "tie_breaker");
     private static final Set<String> NEWER_NET = Set.of("keep_active_partition_tie_breaker", "tls");
@@ -195,8 +195,7 @@ public final class SetupWords {
     private List<List<String>> links() {
         List<List<String>> result = new ArrayList<>();
         for (Corosync.Link link : corosync.links()) {
-            Map<String, String> rest = new LinkedHashMap<>();
-            link.options().forEach((name, value) -> rest.put(name.startsWith("knet_") ? name.substring("knet_".length()) : name, value));
+            Map<String, String> rest = options(link);
             List<String> options = taken(rest, "", LINK);
             tell(rest, "totem.interface", " " + link.number());
             if (!options.isEmpty()) {
@@ -208,6 +207,13 @@ public final class SetupWords {
             leftOut.add(LeftOut.of("Corosync link numbers: pcs numbers the links from 0."));
         }
         return result;
+    }
+
+    /// The options of a link by their names in pcs.
+    static Map<String, String> options(Corosync.Link link) {
+        Map<String, String> options = new LinkedHashMap<>();
+        link.options().forEach((name, value) -> options.put(name.replaceFirst("^knet_", ""), value));
+        return options;
     }
 
     private Optional<Device> device(QuorumDevice device) {

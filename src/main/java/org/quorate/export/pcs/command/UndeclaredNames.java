@@ -46,21 +46,37 @@ public record UndeclaredNames(Primitive primitive) {
         List<NvSet> declared = primitive.instanceAttributes().stream()
                 .map(set -> set.withPairs(set.pairs().stream().filter(pair -> !isUndeclaredParameter(pair.name())).toList())).toList();
         return primitive.withInstanceAttributes(declared)
-                .withOperationSet(Operations.of(primitive.operations().stream().filter(operation -> !isAddedLater(operation)).toList()));
+                .withOperationSet(Operations.of(primitive.operations().stream().filter(operation -> !needsForce(operation)).toList()));
     }
 
     /// The commands that add the rest after `create`.
     List<Step> steps(PcsVersion version) {
         List<Step> steps = new ArrayList<>(setParameters(parameters()));
-        for (Operation operation : primitive.operations().stream().filter(this::isAddedLater).toList()) {
+        for (Operation operation : primitive.operations().stream().filter(this::needsForce).toList()) {
             List<String> words = Stream.of(version.addOperation(primitive.isFenceDevice()).stream(), Stream.of(primitive.name()),
                     Pairs.operations(List.of(operation)).stream().skip(1)).flatMap(part -> part).toList();
-            // "op add" does not compare the name with the metadata, so an unrecorded action needs no --force
-            steps.add(isUndeclaredAction(operation.name())
-                    ? new Step.Forced(words, reason("the operation " + operation.name()), List.of(primitive.id()))
-                    : new Step.Say(words, List.of(primitive.id())));
+            steps.add(forced(words, operation));
         }
         return steps;
+    }
+
+    /// The forced command that changes an operation for which [#needsForce] holds.
+    public Step update(Operation operation) {
+        return forced(Stream.concat(updateCommand(), Pairs.operations(List.of(operation)).stream()).toList(), operation);
+    }
+
+    /// Whether `create` can refuse the operation. From pcs 0.11.12 and 0.12.3 on, `update` and `op add` refuse it too.
+    public boolean needsForce(Operation operation) {
+        return isUndeclaredAction(operation.name()) || UNRECORDED_ACTIONS.contains(operation.name());
+    }
+
+    private Step forced(List<String> words, Operation operation) {
+        String lack = isUndeclaredAction(operation.name()) ? "does not" : "may not";
+        return new Step.Forced(words, reason(lack, "the operation " + operation.name()), List.of(primitive.id()));
+    }
+
+    private Stream<String> updateCommand() {
+        return Stream.of(primitive.isFenceDevice() ? "stonith" : "resource", "update", primitive.name());
     }
 
     public List<Nv> parameters() {
@@ -73,15 +89,14 @@ public record UndeclaredNames(Primitive primitive) {
         if (parameters.isEmpty()) {
             return List.of();
         }
-        List<String> words = Stream.concat(Stream.of(primitive.isFenceDevice() ? "stonith" : "resource", "update", primitive.name()),
-                parameters.stream().map(Pairs::word)).toList();
+        List<String> words = Stream.concat(updateCommand(), parameters.stream().map(Pairs::word)).toList();
         String names = Count.form(parameters.size(), "the parameter ", "the parameters ")
                 + Names.listed(parameters.stream().map(Nv::name).toList());
-        return List.of(new Step.Forced(words, reason(names), List.of(primitive.id())));
+        return List.of(new Step.Forced(words, reason("does not", names), List.of(primitive.id())));
     }
 
-    private String reason(String names) {
-        return "%s needs --force: %s does not declare %s.".formatted(primitive.name(), primitive.agent(), names);
+    private String reason(String lack, String names) {
+        return "%s needs --force: %s %s declare %s.".formatted(primitive.name(), primitive.agent(), lack, names);
     }
 
     private boolean isUndeclaredParameter(String name) {
@@ -93,10 +108,6 @@ public record UndeclaredNames(Primitive primitive) {
                 : TRACE_PARAMETERS.contains(name) && agent.provider().filter(TRACEABLE_PROVIDERS::contains).isPresent();
         boolean isRemovedByPcs = primitive.isFenceDevice() && COMMAND_LINE_PARAMETERS.contains(name);
         return !isAddedByPcs && metadata().filter(known -> isRemovedByPcs || known.parameter(name).isEmpty()).isPresent();
-    }
-
-    private boolean isAddedLater(Operation operation) {
-        return isUndeclaredAction(operation.name()) || UNRECORDED_ACTIONS.contains(operation.name());
     }
 
     private boolean isUndeclaredAction(String name) {
