@@ -5,18 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.change.Differences;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Cluster;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 
-/// Change scripts add and remove a quorum device, and take a node out of a stopped cluster and into it.
+/// Change scripts add and remove a quorum device, rename a cluster that has one, and take a node out of a stopped cluster and into it.
 ///
 /// These hosts cannot run SBD. Only the designs have it, so pcs runs the commands for the tie breaker without setting it.
 @Tag("realcluster")
@@ -57,6 +61,42 @@ class MembershipChangesTest {
     private static void apply(RealCluster cluster, Design before, Design after, String function) {
         Outcome outcome = run(cluster, before, after, function);
         assertThat(outcome.exit()).as(outcome.said()).isZero();
+    }
+
+    /// Does the numbered steps. A manual one is an edit of the cluster's name, or ends with its command.
+    private static void follow(RealCluster cluster, Design before, Design after) {
+        for (String step : ChangeScript.steps(before, after, Differences.between(before, after))) {
+            if (step.startsWith("Run the change script: ")) {
+                Stream.of(step.replaceAll(".*: |\\.", "").split(", ")).forEach(function -> apply(cluster, before, after, function));
+            } else if (step.contains("cluster_name")) {
+                for (String node : List.of("yew1", "yew2")) {
+                    cluster.output(node, "sed -i 's/cluster_name: vote/cluster_name: poll/' /etc/corosync/corosync.conf");
+                }
+            } else {
+                cluster.output("yew1", step.substring(step.indexOf(": ") + 2));
+            }
+        }
+    }
+
+    @Test
+    void aRenamedClusterKeepsTheVoteOfItsQuorumDevice() throws UnusableFileException {
+        Design before = design(2, DEVICE);
+        Cluster renamed = Components.with(design(2, DEVICE + "\n  corosync: {totem: {link_mode: active}}").topology().cluster(), "name",
+                "poll");
+        Design after = before.withTopology(before.topology().withCluster(renamed));
+        try (RealCluster cluster = RealCluster.up("rename", folder, SPECIFICATION)) {
+            cluster.output("judge", "pcs qdevice destroy net; pcs qdevice setup model net --enable --start");
+            cluster.write("yew1", "/root/setup.bash", new PcsExporter().export(before, ExportOptions.DEFAULT).text());
+            cluster.output("yew1", "HACLUSTER_PASSWORD=hacluster bash /root/setup.bash --yes");
+
+            follow(cluster, before, after);
+
+            assertThat(cluster.output("yew2", "pcs status; corosync-cmapctl totem.link_mode")).contains("Cluster name: poll", "= active");
+            assertThat(cluster.output("yew2", "crm_attribute --name cluster-name --query --quiet").strip()).isEqualTo("poll");
+            cluster.output("yew1", "pcs cluster stop yew2");
+            assertThat(cluster.output("yew1", "crm_resource --wait; corosync-quorumtool -s; crm_resource --locate -r web"))
+                    .containsPattern("Total votes: +2").contains("on: yew1");
+        }
     }
 
     @Test
