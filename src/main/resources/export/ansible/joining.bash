@@ -9,7 +9,7 @@ fi
 # SECONDS is the time to boot, counted from the start of the task.
 failed=0
 check_node() {
-    local warning problem=
+    local problem=
     until (require_port "$1" "$2" "$3") 2>/dev/null; do
         if ((SECONDS >= $4)); then
             problem="does not answer. Start pacemaker_remote there, and open the port in its firewall."
@@ -18,11 +18,10 @@ check_node() {
         sleep 2
     done
     if [[ -z $problem ]]; then
-        if ! warning=$(require_key "$1" "$2" "$3" 2>&1); then
-            problem="does not accept the cluster's key."
-        elif [[ -n $warning ]]; then
-            problem="cannot be checked. The check needs Pacemaker's key, Python 3 and GnuTLS, and no certificates."
-        fi
+        (require_key "$1" "$2" "$3") 2>/dev/null || case $? in
+            1) problem="does not accept the cluster's key." ;;
+            *) problem="cannot be checked. The check needs Pacemaker's key, Python 3 and GnuTLS, and no certificates." ;;
+        esac
     fi
     [[ -n $problem ]] || return 0
     echo "$1 ($2, port $3) $problem" >&2

@@ -7,11 +7,11 @@ import java.util.HexFormat;
 import org.quorate.RealTool;
 
 /// Stands in for pacemaker_remote: accepts TLS sessions with one pre-shared key, on a free port of the loopback address.
-final class KeyServer implements AutoCloseable {
+public final class KeyServer implements AutoCloseable {
     private final Process process;
     private final String port;
 
-    KeyServer(String key) throws IOException {
+    public KeyServer(String key) throws IOException {
         process = new ProcessBuilder(RealTool.require("openssl").program().toString(), "s_server", "-www", "-tls1_2", "-nocert", "-accept",
                 "127.0.0.1:0", "-psk_identity", "lrmd", "-psk", HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8)))
                 .redirectErrorStream(true).start();
@@ -20,7 +20,7 @@ final class KeyServer implements AutoCloseable {
         port = listening.substring(listening.lastIndexOf(':') + 1);
     }
 
-    String port() {
+    public String port() {
         return port;
     }
 

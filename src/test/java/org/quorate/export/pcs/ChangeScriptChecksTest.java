@@ -92,6 +92,18 @@ class ChangeScriptChecksTest {
     }
 
     @Test
+    void pushStopsIfTheClusterUsesCertificates() throws IOException {
+        try (ServerSocket daemon = daemon()) {
+            run(cluster().design(), script(cluster(), withRemote("far", LOOPBACK, daemon.getLocalPort())), "bash change.bash build");
+            String certificates = """
+                    echo '[[ $1 == /etc/sysconfig/pacemaker ]] || exec cat "$@"; echo PCMK_cert_file=/etc/node.pem' | stand_in cat;""";
+
+            assertRefused(push(certificates), "Nothing was pushed: far", "uses certificates", "SKIP_REMOTE_CHECK=yes");
+            assertThat(push("SKIP_REMOTE_CHECK=yes").exit()).isZero();
+        }
+    }
+
+    @Test
     void pushStopsIfAConnectedNodeHasGivenUpItsOldAddress() throws IOException {
         try (Socket old = silent(); ServerSocket daemon = daemon()) {
             Designs before = withRemote("far", LOOPBACK, old.getLocalPort());

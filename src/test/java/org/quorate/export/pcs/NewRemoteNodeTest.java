@@ -22,6 +22,7 @@ import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.ansible.KeyServer;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 
@@ -158,12 +159,23 @@ class NewRemoteNodeTest {
     }
 
     @Test
-    void aNodeThatAnswersIsPushed() {
+    void aNodeThatAcceptsTheKeyIsPushed() throws IOException {
+        Files.writeString(folder.resolve("authkey"), "key");
+        try (KeyServer node = new KeyServer("key")) {
+            Outcome outcome = guarded(withRemote(Integer.parseInt(node.port())), "--keys-in-place");
+
+            assertThat(outcome.exit()).as(outcome.said()).isZero();
+            assertThat(folder.resolve("pushed.xml")).content().contains("id=\"remote1\"");
+        }
+    }
+
+    @Test
+    void aNodeWhoseKeyCannotBeCheckedIsNotPushed() {
         Outcome outcome = guarded(withRemote(listening.getLocalPort()), "--keys-in-place");
 
-        assertThat(outcome.exit()).as(outcome.said()).isZero();
-        assertThat(folder.resolve("pushed.xml")).content().contains("id=\"remote1\"");
-        assertThat(outcome.error()).contains("the key of remote1 was not checked");
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(1);
+        assertThat(outcome.error()).contains("cannot be checked", "authkey", "SKIP_REMOTE_CHECK=yes");
+        assertThat(folder.resolve("pushed.xml")).doesNotExist();
     }
 
     private void assertKeyRejected(Outcome outcome) {
