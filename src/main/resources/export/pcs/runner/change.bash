@@ -64,6 +64,7 @@ push_change() {
     remember_function push
     verify_cluster
     say "After the remaining steps, run: bash ${SELF@Q} verify (exits with 1 if a service is down)"
+    exit_if_fenced
     show_way_back
 }
 
@@ -74,7 +75,7 @@ back_change() {
     build
     show_plan
     find_watched
-    rm -f "$RECORD.stops" "$RECORD.nodes"
+    rm -f "$RECORD.plan" "$RECORD.nodes" "$RECORD.restarts"
     apply
     if has_joining_rule new.xml; then
         say "The new cluster nodes stay empty. To let them run resources: pcs constraint remove joining-nodes"

@@ -17,6 +17,7 @@ import removal
 import renames
 import retirement
 import status
+import unfinished
 import waiting
 import watchdog
 import workcopy
@@ -37,7 +38,8 @@ COMMANDS = {
     "advice": agents.show_short_timeouts,
     "predict": prediction.show_effects,
     "interrupted": prediction.show_interruptions,
-    "announced-stops": prediction.show_lasting_stops,
+    "announcements": prediction.show_announcements,
+    "postponed": prediction.show_postponed,
     "removed": removal.show_removed,
     "leaving": removal.write_with_removed_disabled,
     "retired-nodes": retirement.show_retired,
@@ -72,6 +74,8 @@ COMMANDS = {
     "stopped": status.show_stopped,
     "fenced": status.show_fencing,
     "running": status.require_running,
+    "awaited-restarts": unfinished.show_awaited_restarts,
+    "finished": unfinished.require_finished,
 }
 
 if __name__ == "__main__":

@@ -85,15 +85,24 @@ def action_key(line):
     return tuple(line.partition(")")[0].split() if line.startswith(("Move", "Migrate")) else line.split()[:2])
 
 
-def later_actions(old_file, new_file, immediate, absent_nodes):
-    """Returns the actions that the change causes only when none, one or all of the absent nodes return."""
+def nodes_out_of_service(root):
+    return offline_nodes(root) | switched_nodes(root)
+
+
+def return_cases(absent_nodes):
+    """None, one or all of the absent nodes may return."""
     cases = [set()]
     if len(absent_nodes) > 1:
         cases += [{name} for name in sorted(absent_nodes)]
     if absent_nodes:
         cases.append(absent_nodes)
+    return cases
+
+
+def later_actions(old_file, new_file, immediate, absent_nodes):
+    """Returns the actions that the change causes only when maintenance ends or absent nodes return."""
     later = {}
-    for returning in cases:
+    for returning in return_cases(absent_nodes):
         expected = immediate + transition_after_maintenance(old_file, returning)
         known = {action_key(line) for line in expected if not (returning and "(blocked)" in line)}
         for line in transition_after_maintenance(new_file, returning):
@@ -162,7 +171,7 @@ def show_effects(old_file, new_file, scratch_file):
     stages = Stages(old_file, new_file)
     forecast = Forecast(stages, old_file, new_file, scratch_file)
     pending = [line.split() for line in transition(ET.parse(old_file).getroot())]
-    absent_nodes = offline_nodes(stages.new_root) | switched_nodes(stages.new_root)
+    absent_nodes = nodes_out_of_service(stages.new_root)
     immediate = forecast.actions + forecast.last_actions
     if forecast.result is not stages.new_root:
         ET.ElementTree(forecast.result).write(scratch_file)
@@ -181,15 +190,35 @@ def show_effects(old_file, new_file, scratch_file):
         print(f"    later: when {nodes}maintenance has ended and everything is managed")
 
 
-def show_lasting_stops(effects_file):
-    """Prints the resources whose last action in the plan is a stop."""
-    last_actions = {}
+def planned_actions(effects_file):
     with open(effects_file, encoding="utf-8") as file:
-        for line in file.read().splitlines():
-            found = re.match(r"  > (\w+) +([^ :]+)", line)
-            if found and not line.endswith(LATER):
-                last_actions[found.group(2)] = found.group(1)
-    print(*sorted(name for name, verb in last_actions.items() if verb == "Stop"), sep="\n")
+        return re.findall(r"(?m)^  > (.*)", file.read())
+
+
+def show_announcements(effects_file):
+    """Prints the nodes that the plan fences, and the resources whose last action in it is a stop."""
+    last_verbs = {}
+    for line in planned_actions(effects_file):
+        words = line.split()
+        if words[0] == "Fence":
+            print("fence", words[2])
+        elif not line.endswith(LATER):
+            last_verbs[words[1].split(":")[0]] = words[0]
+    for name, verb in last_verbs.items():
+        if verb == "Stop":
+            print("stop", name)
+
+
+def show_postponed(present_file, effects_file):
+    """Prints the actions that the plan has postponed, and that Pacemaker has not taken since."""
+    postponed = {action_key(line) for line in planned_actions(effects_file) if line.endswith(LATER)}
+    if not postponed:
+        return
+    for returning in return_cases(nodes_out_of_service(ET.parse(present_file).getroot())):
+        for line in transition_after_maintenance(present_file, returning):
+            if action_key(line) in postponed:
+                postponed.remove(action_key(line))
+                print("  = postponed until maintenance ends or nodes return:", *line.split())
 
 
 def show_interruptions(old_file, effects_file):

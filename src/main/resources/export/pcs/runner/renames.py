@@ -54,14 +54,18 @@ def with_new_ids(element, old_name, name):
 
 
 def readdressed_nodes(old_file, new_file, state_file):
-    """Yields each connected node that gets another socket: its name, old description, and if its connection stays."""
+    """Yields each connected node that gets another socket: its name, its old description, and the resource whose
+    restart moves the connection. That is None if the push replaces the connection.
+
+    Pacemaker only reloads the connection of a guest node for a new address, and a reload does not connect again.
+    """
     old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
     new_nodes, names = joining.nodes_in(new), successors(old, new)
     running = joining.running_resources(state_file)
     for name, node in joining.nodes_in(old).items():
         later = new_nodes.get(names.get(name, name))
         if node.resource in running and later and joining.socket_of(node) != joining.socket_of(later):
-            yield name, node, node.kind == "guest" and name not in names
+            yield name, node, None if name in names else node.resource
 
 
 def show_old_connections(old_file, new_file, state_file):
@@ -70,7 +74,6 @@ def show_old_connections(old_file, new_file, state_file):
 
 
 def show_address_advice(old_file, new_file, state_file):
-    """Pacemaker only reloads the connection of a guest node for a new address, and a reload does not connect again."""
-    for name, node, stays_connected in readdressed_nodes(old_file, new_file, state_file):
-        end = f"{node.resource} has restarted" if stays_connected else "the push has finished"
+    for name, node, resource in readdressed_nodes(old_file, new_file, state_file):
+        end = f"the resource {resource} has restarted" if resource else "the push has finished"
         print(printable(f"  ! {name} must answer at {node.address}, port {node.port}, until {end}, or it is fenced"))

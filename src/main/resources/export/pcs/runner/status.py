@@ -2,7 +2,10 @@
 import os
 import xml.etree.ElementTree as ET
 
+import cib
+
 OUTAGES = {"resource": "resource %s is not running", "node": "node %s is not online", "votes": "%s has no quorum"}
+AS_PLANNED = ", as the plan announced"
 
 
 def active_resources(state_file, only_unmanaged=False):
@@ -46,48 +49,63 @@ def show_unmanaged(state_file):
             print("Manage them again, or end their maintenance.")
 
 
-def announced_stops():
-    """Returns the resources that the plan of a change script stops."""
-    if not os.path.exists("stops"):
+def announced(action):
+    """Returns the resources that the plan of a change script stops, or the nodes that it fences."""
+    if not os.path.exists("announced"):
         return set()
-    with open("stops", encoding="utf-8") as file:
-        return set(file.read().split())
+    with open("announced", encoding="utf-8") as file:
+        return {name for verb, name in map(str.split, file) if verb == action}
+
+
+def stop_reason(resource, planned):
+    if resource.get("id").split(":")[0] in planned:
+        return AS_PLANNED
+    if resource.get("target_role") == "Stopped" or resource.get("managed") != "true":
+        return ": it is disabled or not managed"
+    return None
+
+
+def offline_reason(node, disabled, planned):
+    """Pacemaker also expects a fenced node to be down. A change script compares with the earlier status instead."""
+    provider = node.get("id_as_resource", node.get("name"))
+    if node.get("unclean") == "true":
+        return None
+    if planned & {node.get("name"), provider}:
+        return AS_PLANNED
+    if node.get("type") != "member":
+        return f": {provider} is disabled" if provider in disabled else None
+    return ": it was shut down or fenced" if node.get("expected_up") == "false" and not cib.IS_CHANGE else None
 
 
 def outages(state_file):
-    """Returns {(kind, name) of what is down: whether that is intended}."""
+    """Returns {(kind, name) of what is down: why that is intended, or None}."""
     state = ET.parse(state_file)
-    resources, announced = state.findall("resources//resource"), announced_stops()
+    resources, planned = state.findall("resources//resource"), announced("stop") | announced("fence")
     running = {resource.get("id") for resource in resources if resource.get("role") != "Stopped"}
-    disabled = {
-        resource.get("id")
-        for resource in resources
-        if resource.get("target_role") == "Stopped" or resource.get("managed") != "true"
-    }
-    disabled |= {resource.get("id") for resource in resources if resource.get("id").split(":")[0] in announced}
-    stopped = {resource.get("id") for resource in resources} - running
-    found = {("resource", name): name in disabled for name in stopped}
+    disabled = {resource.get("id") for resource in resources if resource.get("target_role") == "Stopped"}
+    found = {}
+    for resource in resources:
+        outage = ("resource", resource.get("id"))
+        if resource.get("id") not in running:
+            found[outage] = found.get(outage) or stop_reason(resource, planned)
     for node in state.findall("nodes/node"):
-        is_clean = node.get("unclean") != "true"
-        if node.get("online") == "true" and is_clean:
-            continue
-        if node.get("type") == "member":
-            is_intended = node.get("expected_up") == "false"
-        else:
-            is_intended = node.get("id_as_resource", node.get("name")) in disabled
-        found["node", node.get("name")] = is_intended and is_clean
+        if node.get("online") != "true" or node.get("unclean") == "true":
+            found["node", node.get("name")] = offline_reason(node, disabled, planned)
     if state.find("summary/current_dc[@with_quorum='false']") is not None:
-        found["votes", "the cluster"] = False
+        found["votes", "the cluster"] = None
     return found
 
 
 def show_stopped(state_file, *removed_nodes):
-    for (kind, name), is_intended in sorted(outages(state_file).items()):
+    unclean = {node.get("name") for node in ET.parse(state_file).findall("nodes/node[@unclean='true']")}
+    for (kind, name), reason in sorted(outages(state_file).items()):
         if kind == "node" and name in removed_nodes:
             continue
-        if kind == "node":
+        if kind == "node" and name in unclean:
+            print(f"  ! node {name} is unclean now")
+        elif kind == "node":
             print(f"  = {OUTAGES[kind] % name}, and is left unchanged")
-        elif not is_intended:
+        elif not reason:
             print(f"  ! {OUTAGES[kind] % name} now")
 
 
@@ -101,13 +119,11 @@ def new_events(state_file, earlier_file, tag, *keys):
     return later - earlier
 
 
-def describe_outage(outage, is_intended, earlier_outages):
+def describe_outage(outage, reason, earlier_outages):
     kind, name = outage
     text = OUTAGES[kind] % name
-    if is_intended:
-        reason = "was stopped on purpose" if kind == "node" else "is disabled or not managed"
-        is_announced = kind == "resource" and name.split(":")[0] in announced_stops()
-        return f"  = {text}, as the plan announced" if is_announced else f"  = {text}: it {reason}"
+    if reason:
+        return f"  = {text}{reason}"
     return f"  = {text}, as before" if outage in earlier_outages else "  ! " + text
 
 
@@ -115,29 +131,36 @@ def new_failures(state_file, earlier_file):
     return new_events(state_file, earlier_file, "failure", "op_key", "node", "exitstatus", "last-rc-change")
 
 
-def starts(state_file, resource):
+def starts(state_file, resource, tasks=("start",)):
     """Returns the successful starts of a resource that the nodes remember."""
     return {
-        (node.get("name"), operation.get("call"))
+        (node.get("name"), operation.get("call"), operation.get("last-rc-change"))
         for node in ET.parse(state_file).findall("node_history/node")
         for history in node.findall("resource_history")
-        for operation in history.findall("operation_history[@task='start'][@rc='0']")
-        if history.get("id") == resource
+        for operation in history.findall("operation_history[@rc='0']")
+        if history.get("id") == resource and operation.get("task") in tasks
     }
 
 
 def fencing_lines(state_file, earlier_file):
-    """Pacemaker fences a guest node by restarting its VM, and keeps no fencing history of that."""
+    """A plan announces one fencing of a node. A second one has another cause.
+
+    Pacemaker fences a guest node by restarting its VM, and keeps no fencing history of that.
+    """
     events = new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed")
-    lines = {"  ! node %s was fenced during this run (%s, %s)" % event[:3] for event in events}
+    attempts = {(name, f"{action}, {result}") for name, action, result, _ in events}
+    fenced = [name for name, _, result, _ in events if result == "success"]
     failed = {failure[0].rsplit("_", 2)[0] for failure in new_failures(state_file, earlier_file)}
     for node in ET.parse(state_file).findall("nodes/node[@id_as_resource]"):
         name, vm = node.get("name"), node.get("id_as_resource")
         if name not in failed:
             continue
         if vm not in active_resources(state_file) or starts(state_file, vm) - starts(earlier_file, vm):
-            lines.add(f"  ! node {name} was fenced during this run (restart of {vm})")
-    return lines
+            attempts.add((name, f"restart of {vm}"))
+            fenced.append(name)
+    planned = {name for name in announced("fence") if fenced.count(name) == 1}
+    lines = {f"  ! node {name} was fenced during this run ({how})" for name, how in attempts if name not in planned}
+    return lines | {f"  = node {name} was fenced{AS_PLANNED}" for name in planned}
 
 
 def show_fencing(state_file, earlier_file):
@@ -148,13 +171,13 @@ def show_fencing(state_file, earlier_file):
 def require_running(state_file, earlier_file, only_fencing=False):
     """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed.
 
-    With only_fencing, prints the same report, and fails only if a node was fenced.
+    With only_fencing, prints the same report, and fails only if a node was fenced unannounced.
     """
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
     for failure in state.iter("failure"):
         earlier.discard(("resource", failure.get("op_key", "").rsplit("_", 2)[0]))
-    lines = {describe_outage(outage, is_intended, earlier) for outage, is_intended in outages(state_file).items()}
+    lines = {describe_outage(outage, reason, earlier) for outage, reason in outages(state_file).items()}
     for resource in state.findall("resources//resource[@failed='true']"):
         lines.add(f"  ! resource {resource.get('id')} has failed")
     # A failure from which Pacemaker has recovered is shown, and does not fail the run.
@@ -166,7 +189,7 @@ def require_running(state_file, earlier_file, only_fencing=False):
         print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")
         return None
     text = "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
-    if fenced or not only_fencing:
+    if not only_fencing or any(line.startswith("  !") for line in fenced):
         return text
     print(text)
     return None

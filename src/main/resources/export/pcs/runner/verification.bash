@@ -1,6 +1,7 @@
 ## What a run has done to services and nodes. A change script keeps files for verify in the caller's folder:
-## RECORD.xml is the status before its first change, RECORD.stops names the resources that the plan stops,
-## RECORD.nodes has the new and readdressed nodes, and RECORD.done names the functions whose changes are complete.
+## RECORD.xml is the status before its first change, RECORD.plan has the actions that the plan has shown,
+## RECORD.nodes has the new and readdressed nodes, RECORD.restarts has the connections that must leave an old address,
+## and RECORD.done names the functions whose changes are complete.
 
 # Prints the nodes that were fenced during a run that stops early.
 report_fencing() {
@@ -13,7 +14,7 @@ report_fencing() {
     fi
 }
 
-# report_status EARLIER-STATUS: fails if something is down that is not in the file "stops", or if a node was fenced.
+# report_status EARLIER-STATUS: fails if something is down or was fenced that is not in the file "announced".
 report_status() {
     REPORTED=yes
     show helper running state.xml "$@"
@@ -35,9 +36,25 @@ remember_function() {
 remember_plan() {
     must helper new-connections before.xml new.xml state-before.xml
     cp output "$RECORD.nodes"
-    must helper announced-stops effects
-    cp output stops
-    cp output "$RECORD.stops"
+    must helper awaited-restarts before.xml new.xml state-before.xml
+    cat output >>"$RECORD.restarts"
+    cat effects >>"$RECORD.plan"
+    read_announcements effects
+}
+
+# read_announcements PLAN
+read_announcements() {
+    must helper announcements "$1"
+    mv output announced
+}
+
+# Ends a push after fencing that the plan has shown. A rollback would restore the state that needed the fencing.
+# shellcheck disable=SC2034  # on_exit reads CHANGED and FORMER
+exit_if_fenced() {
+    must helper fenced state.xml state-before.xml
+    if [[ ! -s output ]]; then return; fi
+    CHANGED='The change is applied. push exits with 1 after any fencing, even if the plan has shown it.' FORMER=''
+    exit 1
 }
 
 # Pacemaker notices a lost connection only with its next monitor, so the status can look healthy until then.
@@ -50,17 +67,28 @@ require_new_nodes_answer() {
     done <"$RECORD.nodes"
 }
 
-# shellcheck disable=SC2034  # on_exit reads CHANGED
-verify_change() {
+require_finished_functions() {
     local name
-    CHANGED='The change is not verified. verify itself changes nothing.'
-    if [[ -e $RECORD.stops ]]; then cp "$RECORD.stops" stops; fi
-    if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
-    wait_for_complete_configuration
-    require_new_nodes_answer
-    report_status "$RECORD.xml"
     for name in "${FUNCTIONS[@]}"; do
         if contains "$name" build verify back || grep -qsxF "$name" "$RECORD.done"; then continue; fi
         stop "This script's $name has not finished in this folder. Run it, or run verify where it ran."
     done
+}
+
+# shellcheck disable=SC2034  # on_exit reads CHANGED
+verify_change() {
+    local status=0
+    CHANGED='The change is not verified. verify itself changes nothing.'
+    if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
+    wait_for_complete_configuration
+    read_present
+    if [[ -e $RECORD.plan ]]; then
+        read_announcements "$RECORD.plan"
+        show helper postponed before.xml "$RECORD.plan"
+    fi
+    require_new_nodes_answer
+    (report_status "$RECORD.xml") || status=1
+    require_finished_functions
+    must helper finished before.xml state.xml "$RECORD.restarts" "${REMOVED_NODES[@]}"
+    exit "$status"
 }

@@ -24,7 +24,7 @@ public final class Runner {
     private static final List<String> PYTHON_FILES = List.of("helper.py", "cib.py", "workcopy.py", "completion.py", "objects.py", "plan.py",
             "constraints.py", "masking.py", "agents.py", "prediction.py", "removal.py", "joining.py", "corosync.py", "status.py",
             "runtime.py", "pcsd.py", "hosts.py", "membership.py", "sbd.py", "reliance.py", "watchdog.py", "history.py", "attributes.py",
-            "stages.py", "waiting.py", "retirement.py", "operators.py", "renames.py", "departure.py", "leftovers.py");
+            "stages.py", "waiting.py", "retirement.py", "operators.py", "renames.py", "departure.py", "leftovers.py", "unfinished.py");
 
     private static final List<String> PYTHON_FILES_AND_DATA =
             Stream.concat(PYTHON_FILES.stream().map(FOLDER::concat),

@@ -8,15 +8,19 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
 
-/// A change script says at its end what is down and what was fenced.
+/// A change script says at its end what is down, what was fenced and what is unfinished.
 class ChangeVerificationTest {
 
     private static final String PUSH = "set -e; started; bash change.bash build >/dev/null; bash change.bash push";
+    private static final String BUILD_AND_PUSH = "bash change.bash build; bash change.bash push";
+    private static final String VERIFY = "bash change.bash verify";
 
     @TempDir
     private Path folder;
@@ -27,8 +31,108 @@ class ChangeVerificationTest {
     }
 
     private ClusterOnAFile changing(Designs after) throws IOException {
-        return ClusterOnAFile.of(folder, cluster().design(),
-                ChangeScript.of(cluster().design(), after.design(), List.of(), ExportOptions.DEFAULT).text());
+        return changing(cluster(), after);
+    }
+
+    private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
+        return ClusterOnAFile.of(folder, before.design(),
+                ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text());
+    }
+
+    private static Designs withRemote(String address) {
+        return cluster().remote("far").param("far", "server", address).location("far", "node1", "100");
+    }
+
+    private static Designs withGuest(String address) {
+        return cluster().guest("vm", "inner").meta("vm", "remote-addr", address);
+    }
+
+    /// The nodes are not real, so no address is tested.
+    private static Outcome run(ClusterOnAFile cluster, int exit, String commands) throws IOException {
+        Outcome outcome = cluster.run("set -e; export SKIP_REMOTE_CHECK=yes; " + commands);
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(exit);
+        return outcome;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"resource unmanage far, resource manage far", "node maintenance node1, node unmaintenance node1"})
+    void verifyFailsUntilAConnectionHasLeftItsOldAddress(String postponing, String resuming) throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("127.0.0.2"), withRemote("127.0.0.3"));
+
+        Outcome pushed = run(cluster, 0, "started; settle; live %s; %s".formatted(postponing, BUILD_AND_PUSH));
+
+        assertThat(pushed.output()).contains("127.0.0.2, port 3121, until the resource far has restarted");
+        assertThat(run(cluster, 1, VERIFY).error()).contains("far must still answer at 127.0.0.2");
+        assertThat(run(cluster, 0, "live %s; %s".formatted(resuming, VERIFY)).said()).doesNotContain("postponed");
+    }
+
+    @Test
+    void verifyFailsUntilTheVmOfAReaddressedGuestHasRestarted() throws IOException {
+        ClusterOnAFile cluster = changing(withGuest("127.0.0.2"), withGuest("127.0.0.3"));
+        run(cluster, 0, "started; settle; " + BUILD_AND_PUSH);
+
+        assertThat(run(cluster, 1, VERIFY).error()).contains("inner must still answer at 127.0.0.2", "pcs resource restart vm");
+        run(cluster, 0, "live resource disable vm; settle; live resource enable vm; settle; " + VERIFY);
+    }
+
+    @Test
+    void otherPostponedActionsAreOnlyListed() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().param("web", "state", "/run/web"));
+        run(cluster, 0, "started; live resource unmanage web; " + BUILD_AND_PUSH);
+
+        assertThat(run(cluster, 0, VERIFY).output()).containsPattern("= postponed .*: Restart web");
+    }
+
+    @Test
+    void verifyFailsForANodeThatWentOfflineUnannounced() throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("127.0.0.2"), withRemote("127.0.0.2").property("batch-limit", "5"));
+        run(cluster, 0, "started; settle; " + BUILD_AND_PUSH);
+
+        Outcome outcome = run(cluster, 1, """
+                live resource disable far; settle --node-down=node2; settle
+                live resource unmanage far; live resource enable far
+                FROZEN=yes bash change.bash verify""");
+
+        assertThat(outcome.error()).contains("! node node2 is not online\n", "! node far is not online\n");
+    }
+
+    @Test
+    void verifyFailsWhileARemovedNodeIsListed() throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("127.0.0.2"), cluster());
+        run(cluster, 0, "started; settle; %s; %s".formatted(BUILD_AND_PUSH, VERIFY));
+
+        Outcome outcome = run(cluster, 1, """
+                cibadmin --create -o nodes --xml-text '<node id="9" uname="far"/>'
+                FROZEN=yes bash change.bash verify""");
+
+        assertThat(outcome.error()).contains("still lists the removed node far");
+    }
+
+    @Test
+    void fencingThatThePlanHasShownFailsOnlyThePushWhichOffersNoRollback() throws IOException {
+        ClusterOnAFile cluster = changing(cluster().property("stonith-timeout", "90s"));
+        run(cluster, 0, "started; crm_simulate -x live.xml --node-fail=node2 --save-input live.xml");
+
+        Outcome pushed = run(cluster, 1, "export FENCED=node2; " + BUILD_AND_PUSH);
+
+        assertThat(pushed.said()).contains("Fence (reboot) node2", "node2 was fenced, as the plan announced", "The change is applied")
+                .doesNotContain("roll back", "left unchanged");
+        run(cluster, 0, "FENCED=node2 " + VERIFY);
+        assertThat(run(cluster, 1, "FENCED=node1 " + VERIFY).error()).contains("! node node1 was fenced");
+    }
+
+    @Test
+    void aPlanAnnouncesOnlyOneFencingOfANode() throws IOException {
+        RunnerFiles.copyPythonTo(folder);
+        String event = "<fence_event target='far' action='reboot' status='%s' completed='%d'/>";
+        String repaired = event.formatted("failed", 1) + event.formatted("success", 2);
+        Files.writeString(folder.resolve("announced"), "fence far");
+        Files.writeString(folder.resolve("before.xml"), "<crm_mon/>");
+        Files.writeString(folder.resolve("once.xml"), "<crm_mon>%s</crm_mon>".formatted(repaired));
+        Files.writeString(folder.resolve("twice.xml"), "<crm_mon>%s</crm_mon>".formatted(repaired + event.formatted("success", 3)));
+
+        assertThat(fenced("once.xml")).doesNotContain("!");
+        assertThat(fenced("twice.xml")).contains("! node far was fenced");
     }
 
     @Test

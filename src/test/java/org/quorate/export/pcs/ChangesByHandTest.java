@@ -337,7 +337,7 @@ class ChangesByHandTest {
 
         assertThat(shot.exit()).isEqualTo(1);
         assertThat(shot.said()).contains("  ! node node1 was fenced during this run (reboot, success)\n");
-        assertThat(calm.said()).isEqualTo("  = node node3 is not online: it was stopped on purpose\nEverything else runs.\n");
+        assertThat(calm.said()).isEqualTo("  = node node3 is not online: it was shut down or fenced\nEverything else runs.\n");
     }
 
     @Test
