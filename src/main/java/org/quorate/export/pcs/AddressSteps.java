@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.export.change.HardwareMatch;
+import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -111,8 +112,20 @@ final class AddressSteps {
     private void remove(String subject, ElementId element, String old, String now) {
         boolean isFree = Addresses.isNumeric(old) && Addresses.isNumeric(now) && !laterOwners.containsKey(Addresses.plain(old));
         if (isFree && removed.add(Addresses.plain(old))) {
-            steps.add(ManualStep.after("Remove the old address %s from %s.".formatted(old, subject) + KEEP_NEW_ADDRESS).about(element));
+            String removal = "Remove the old address %s from %s, but only when %s.".formatted(old, subject, unusedWhen(old));
+            steps.add(ManualStep.after(removal + KEEP_NEW_ADDRESS).about(element));
         }
+    }
+
+    /// Says how to know that an address is no longer in use. Pacemaker can postpone the restart of a connection.
+    private String unusedWhen(String address) {
+        String owner = earlierOwners.get(Addresses.plain(address));
+        if (owner == null || !later.containsKey(owner)) {
+            return "no service uses it ('ss -tun' there lists the connections)";
+        }
+        String command = after.remotes().stream().filter(remote -> remote.node().name().equals(owner)).findFirst()
+                .map(remote -> "ss -tn sport = :" + ShellQuoting.word(remote.port())).orElse("corosync-cfgtool -s");
+        return "'%s' there no longer shows it".formatted(command);
     }
 
     /// @param laterName gives the name that a remote or guest node has after the change

@@ -40,16 +40,18 @@ final class FenceAddressSteps {
             // A cluster's files have the old address only in the device. That of another unit means that the device changes its target.
             Optional<String> ofDevices =
                     devices.stream().map(Redirected::oldAddress).filter(address -> !earlierUnits.containsKey(address)).findFirst();
-            Optional<String> old = earlier.flatMap(FenceAddressSteps::address).filter(address -> !address.equals(entry.getKey()))
-                    .or(() -> ofDevices);
+            Optional<String> ofUnit = earlier.flatMap(FenceAddressSteps::address).filter(address -> !address.equals(entry.getKey()));
+            Optional<String> old = ofUnit.or(() -> ofDevices);
             if (earlier.isPresent() && old.isPresent()) {
-                steps.addAll(steps(unit, old.get(), entry.getKey(), devices.stream().map(Redirected::device).toList()));
+                // The change may only correct a wrong address in the devices.
+                String exception = ofUnit.isEmpty() ? " Skip this step if it has the new address already." : "";
+                steps.addAll(steps(unit, old.get(), entry.getKey(), devices.stream().map(Redirected::device).toList(), exception));
             }
         }
         return steps;
     }
 
-    private static List<ManualStep> steps(PhysicalElement unit, String old, String now, List<String> devices) {
+    private static List<ManualStep> steps(PhysicalElement unit, String old, String now, List<String> devices, String exception) {
         String change =
                 "Change the address of %s %s from %s to %s".formatted(unit instanceof Pdu ? "PDU" : "the BMC of", unit.name(), old, now);
         if (devices.isEmpty()) {
@@ -58,8 +60,8 @@ final class FenceAddressSteps {
         String names = Names.listed(devices, 3);
         String cleanup = "pcs stonith cleanup" + (devices.size() == 1 ? " " + ShellQuoting.word(devices.getFirst()) : "");
         return List.of(
-                ManualStep.before("%s, just before the push. It has only one address, so %s cannot fence until the push has finished."
-                        .formatted(change, names)).about(unit.id()),
+                ManualStep.before("%s, just before the push. It has only one address, so %s cannot fence until the push has finished.%s"
+                        .formatted(change, names, exception)).about(unit.id()),
                 ManualStep.after("Clear the failures of %s, and check that pcs stonith status shows no stopped device: %s"
                         .formatted(names, cleanup)).about(unit.id()));
     }

@@ -16,7 +16,7 @@ final class ManagingSteps {
     static List<ManualStep> of(Design before, Design after, List<String> leaving) {
         List<ManualStep> steps = new ArrayList<>();
         String nodes = Names.listed(leaving, leaving.size());
-        for (OperatorSettings.Unmanaged setting : OperatorSettings.unmanaged(after, before)) {
+        for (OperatorSettings.Unmanaged setting : OperatorSettings.unmanaged(after.topology(), before.topology())) {
             SettingOwner owner = setting.owner();
             if (setting.isRemoved()) {
                 String what = owner.kind() == SettingOwner.Kind.NODE ? "End the maintenance of %s, or its resources keep running"

@@ -66,18 +66,18 @@ public final class OperatorSettings {
     }
 
     public static List<OperatorSetting> missingIn(Design later, Design earlier) {
-        return List.copyOf(read(later, earlier).found);
+        return List.copyOf(read(later.topology(), earlier.topology()).found);
     }
 
     /// Returns the maintenance and unmanaged states of the earlier design, whether or not the later one has them.
-    static List<Unmanaged> unmanaged(Design later, Design earlier) {
+    static List<Unmanaged> unmanaged(Topology later, Topology earlier) {
         return List.copyOf(read(later, earlier).unmanaged);
     }
 
-    private static OperatorSettings read(Design later, Design earlier) {
-        OperatorSettings settings = new OperatorSettings(earlier.topology(), later.topology());
+    private static OperatorSettings read(Topology later, Topology earlier) {
+        OperatorSettings settings = new OperatorSettings(earlier, later);
         settings.addValues(SettingOwner.CLUSTER, Optional.of(SettingOwner.CLUSTER), Set.of());
-        for (Element element : earlier.topology().elements()) {
+        for (Element element : earlier.elements()) {
             switch (element) {
                 case ClusterNode _, RemoteNodeEntry _ -> settings.addNode(element.name());
                 case Resource resource -> settings.addResource(resource.name());

@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.export.pcs.SettingOwner.Kind;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.Topology;
 import org.quorate.simulate.comparison.Counterparts;
@@ -47,10 +49,12 @@ final class RemoteNodeSteps {
     private final List<Daemon> added = new ArrayList<>();
     private final List<Succession> continuing = new ArrayList<>();
     private final List<Daemon> retired;
+    private final Lazy<List<OperatorSettings.Unmanaged>> unmanaged;
 
     RemoteNodeSteps(Topology earlier, Topology later) {
         before = Facts.of(earlier);
         Facts after = Facts.of(later);
+        unmanaged = new Lazy<>(() -> OperatorSettings.unmanaged(later, earlier));
         counterparts = new Counterparts(before, after);
         Map<String, Daemon> unmatched = new LinkedHashMap<>();
         before.remotes().forEach(remote -> unmatched.put(remote.node().name(), Daemon.of(before, remote)));
@@ -73,7 +77,8 @@ final class RemoteNodeSteps {
         List<ManualStep> steps = new ArrayList<>();
         added.forEach(daemon -> steps.add(start(daemon).about(daemon.machine().element())));
         for (Succession each : continuing) {
-            List<ManualStep> own = new ArrayList<>(move(each.old(), each.now()));
+            List<ManualStep> own = new ArrayList<>(allowRestart(each.old(), each.now()));
+            own.addAll(move(each.old(), each.now()));
             if (!each.old().address().equals(each.now().address())) {
                 own.add(ManualStep.after("If %s runs pcsd, give pcs its new address: pcs %s".formatted(each.now().node(),
                         ShellQuoting.words(List.of("host", "auth", each.now().node(), "addr=" + each.now().address())))));
@@ -109,9 +114,35 @@ final class RemoteNodeSteps {
         String check = canAnswer ? "push first checks that %s answers.".formatted(daemon.address())
                 : "push cannot check this, because the node is disabled or its VM does not run yet.";
         return ManualStep.before("On %s, install this cluster's %s, %sopen TCP port %s, and enable and start pacemaker_remote. %s %s%s"
-                .formatted(daemon.node(), KEY, port, daemon.port(),
+                .formatted(daemon.node(), KEY + " (or certificates, if it uses them)", port, daemon.port(),
                         daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.", check,
                         isStoppedVm ? " Then shut down the VM, because the cluster must start it." : ""));
+    }
+
+    /// Pacemaker neither stops nor restarts what is unmanaged, so the connection would stay at its old address and port.
+    private List<ManualStep> allowRestart(Daemon old, Daemon daemon) {
+        if (!old.isEnabled() || (old.address().equals(daemon.address()) && old.port().equals(daemon.port()))) {
+            return List.of();
+        }
+        List<SettingOwner> owners = new ArrayList<>(List.of(SettingOwner.CLUSTER));
+        before.resources().groupOf(old.resource()).ifPresent(group -> owners.add(new SettingOwner(Kind.RESOURCE, group.name())));
+        owners.add(new SettingOwner(Kind.RESOURCE, old.resource()));
+        boolean stopsServices = old.isGuest() || !old.port().equals(daemon.port());
+        if (stopsServices) {
+            owners.add(new SettingOwner(Kind.NODE, old.node()));
+        }
+        List<ManualStep> steps = new ArrayList<>();
+        owners.forEach(owner -> steps.addAll(manage(owner, "Let Pacemaker restart " + old.resource())));
+        for (Node host : before.nodes().clusterNodes()) {
+            steps.addAll(manage(new SettingOwner(Kind.NODE, host.name()),
+                    "If the resource %s runs on %s, let Pacemaker restart it".formatted(old.resource(), host.name())));
+        }
+        return steps;
+    }
+
+    private List<ManualStep> manage(SettingOwner owner, String purpose) {
+        return unmanaged.get().stream().filter(setting -> setting.owner().equals(owner))
+                .map(setting -> ManualStep.before(purpose + ": " + setting.command())).toList();
     }
 
     private static List<ManualStep> move(Daemon old, Daemon daemon) {
@@ -124,9 +155,9 @@ final class RemoteNodeSteps {
             return List.of();
         }
         // Measured with Pacemaker 2.1.5: a new remote-addr only reloads the connection, which stays at the old address.
-        return List.of(ManualStep.after(("Before %s gives up %s, restart its VM: pcs resource restart %s. This interrupts its services. "
-                + "Until then, Pacemaker stays connected to the old address.")
-                .formatted(daemon.node(), old.address(), ShellQuoting.word(daemon.resource()))));
+        return List.of(ManualStep.after(("Make the new address of %s permanent, and restart its VM: pcs resource restart %s. "
+                + "This interrupts its services. Until then, Pacemaker stays connected to %s.")
+                .formatted(daemon.node(), ShellQuoting.word(daemon.resource()), old.address())));
     }
 
     /// The daemon listens on one port, and reads it when it starts. A guest node's connection can be stopped only with its VM.

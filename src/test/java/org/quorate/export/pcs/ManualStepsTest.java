@@ -196,10 +196,12 @@ class ManualStepsTest {
         assertThat(addressSteps(guest, guest.replace("10.0.0.31", "10.0.0.35").replace("10.0.0.12", "10.0.0.15"))).containsExactly(
                 BEFORE + "Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.",
                 BEFORE + "Add the address 10.0.0.35 to elm, and keep 10.0.0.31 for now. A node that loses the address in use is fenced.",
-                AFTER + "Before elm gives up 10.0.0.31, restart its VM: pcs resource restart vm. This interrupts its services. "
-                        + "Until then, Pacemaker stays connected to the old address.",
-                AFTER + "Remove the old address 10.0.0.12 from n2." + AddressSteps.KEEP_NEW_ADDRESS,
-                AFTER + "Remove the old address 10.0.0.31 from elm." + AddressSteps.KEEP_NEW_ADDRESS);
+                AFTER + "Make the new address of elm permanent, and restart its VM: pcs resource restart vm. "
+                        + "This interrupts its services. Until then, Pacemaker stays connected to 10.0.0.31.",
+                AFTER + "Remove the old address 10.0.0.12 from n2, but only when 'corosync-cfgtool -s' there no longer shows it."
+                        + AddressSteps.KEEP_NEW_ADDRESS,
+                AFTER + "Remove the old address 10.0.0.31 from elm, but only when 'ss -tn sport = :3121' there no longer shows it."
+                        + AddressSteps.KEEP_NEW_ADDRESS);
     }
 
     @Test
@@ -250,7 +252,7 @@ class ManualStepsTest {
     void theHeaderNumbersTheStepsBeforeAndAfterItsFunctions() throws UnusableFileException {
         assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).containsSubsequence("""
                 #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.
-                """, "#   2. Run as root", "outage", "#   3. Remove the old address 10.0.0.12 from n2.", "promote_secondaries=1",
+                """, "#   2. Run as root", "outage", "#   3. Remove the old address 10.0.0.12 from n2,", "promote_secondaries=1",
                 "#   4. Run as root", "verify");
     }
 

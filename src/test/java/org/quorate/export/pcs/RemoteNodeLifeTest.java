@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class RemoteNodeLifeTest {
 
     @Test
     void aNewNodeGetsItsKeyFirst() {
-        assertSteps(cluster(), withRemote("far", "10.0.0.31"), "^Before.*On far.*authkey.*push first checks");
+        assertSteps(cluster(), withRemote("far", "10.0.0.31"), "^Before.*On far.*authkey.*certificates.*push first checks");
         assertSteps(withVm(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*restarts the VM. push first checks.* answers.$");
         assertSteps(cluster(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*push cannot check.*shut down the VM");
     }
@@ -65,7 +66,18 @@ class RemoteNodeLifeTest {
                 "^After.*pcs host auth far addr=10.0.0.32",
                 "^After.*Remove the old address 10.0.0.31");
         assertSteps(withGuest("inner", "10.0.0.51"), withGuest("inner", "10.0.0.52"), "^Before.*Add the address 10.0.0.52",
-                "^After.*pcs resource restart vm", "^After.*pcs host auth inner", "^After.*Remove the old address 10.0.0.51");
+                "^After.*permanent.*pcs resource restart vm", "^After.*pcs host auth inner", "^After.*Remove the old address 10.0.0.51");
+    }
+
+    @Test
+    void whatPostponesTheRestartOfAConnectionEndsFirst() {
+        UnaryOperator<Designs> unmanaged = design -> design.meta("far", "is-managed", "false").attribute("node2", "maintenance", "on");
+
+        assertSteps(unmanaged.apply(withRemote("far", "10.0.0.31")), unmanaged.apply(withRemote("far", "10.0.0.32")), "^Before.*Add",
+                "^Before.*pcs resource manage far", "^Before.*runs on node2.*pcs node unmaintenance node2", "^After.*pcs host auth",
+                "^After.*Remove the old address 10.0.0.31.*only when 'ss -tn sport = :3121'");
+        assertThat(steps(withGuest("inner", "10.0.0.51").property("maintenance-mode", "true"), withGuest("inner", "10.0.0.52")))
+                .anyMatch(step -> step.matches("Before.*restart vm: pcs property unset maintenance-mode"));
     }
 
     @Test
