@@ -183,7 +183,12 @@ public final class Comparison {
 
     /// Says which services the change script interrupts; empty if it interrupts none.
     public List<String> interruptions() {
-        return Interruptions.sentences(moves(), before.topology(), hazards());
+        return Stream.concat(pendingFencing().stream(), Interruptions.sentences(moves(), before.topology(), hazards()).stream()).toList();
+    }
+
+    /// Says which nodes wait for fencing in the status, and what the change does to them.
+    public List<String> pendingFencing() {
+        return judged().map(both -> Interruptions.pendingFencing(both.old().facts(), both.now().facts())).orElse(List.of());
     }
 
     /// What is true of one of them only, the worst first, gains last.

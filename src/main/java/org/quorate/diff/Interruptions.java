@@ -3,6 +3,7 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,7 +16,11 @@ import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Topology;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.fencing.PendingFencing;
+import org.quorate.simulate.whatif.fencing.PendingRecovery;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -68,6 +73,25 @@ public final class Interruptions {
         Optional<Observed> start = Comparison.startingStatus(before, status);
         ResourceMoves moves = new ResourceMoves(Facts.of(aligned.before().topology(), start), Facts.of(aligned.after().topology(), start));
         return sentences(moves.all(), before.topology(), hazards);
+    }
+
+    /// Returns a sentence for each node that waits for fencing in the status. Each push makes Pacemaker try that fencing again.
+    static List<String> pendingFencing(Facts before, Facts after) {
+        List<String> sentences = new ArrayList<>();
+        for (PendingFencing pending : StartState.of(before).recovery().map(PendingRecovery::fencing).orElse(List.of())) {
+            String node = pending.node();
+            String outlook = FoundState.of(after).flatMap(found -> outlook(found, node)).orElse("");
+            sentences.add("%s is unclean and waits for fencing.%s".formatted(node, outlook));
+        }
+        return sentences;
+    }
+
+    private static Optional<String> outlook(FoundState found, String node) {
+        List<String> waiting = found.onUncleanNodes().entrySet().stream().filter(each -> each.getValue().contains(node))
+                .map(Map.Entry::getKey).toList();
+        String recovery = waiting.isEmpty() ? "" : ", and then recover " + Names.listed(waiting, NAMED);
+        return found.fencing(node).map(fencing -> fencing.obstacle().map(" That fails after the change, because %s."::formatted)
+                .orElse(" If its fencing works, the push lets Pacemaker fence %s%s.".formatted(node, recovery)));
     }
 
     /// Fence devices do not count: they fence wherever they run.

@@ -34,8 +34,8 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
 import org.quorate.simulate.schedule.StoppedByFailure;
 
-/// What Pacemaker does when everything runs as one design says, and the change script leads to another one: what that
-/// removes is stopped first, then the new configuration is pushed in its [AttributeStages].
+/// What Pacemaker does when everything runs as one design says, and the change script leads to another one: the nodes and resources that it
+/// removes are stopped first, then the new configuration is pushed in its [AttributeStages].
 ///
 /// Source: held against crm_simulate
 final class ResourceMoves {
@@ -64,7 +64,9 @@ final class ResourceMoves {
         AttributeStages stages = new AttributeStages(before, after);
         Startup initial = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
         Map<String, Places> from = places(initial.state());
-        Startup started = withAttributes(initial, stages::withCopies);
+        Optional<ClusterState> draining = draining(initial.state());
+        Startup drained = draining.map(state -> settled(state, isReported)).orElse(initial);
+        Startup started = withAttributes(drained, stages::withCopies);
         Optional<ClusterState> disabled = ChangeScript.beforeThePush(stages.held(), after.topology())
                 .map(topology -> given(started, SchedulingProblem.of(Facts.of(topology)), down));
         Optional<Startup> cleared = disabled.map(state -> settled(state, isReported));
@@ -74,14 +76,16 @@ final class ResourceMoves {
         ClusterState given = given(cleared.orElse(started), early.orElse(last), down);
         Set<String> changed = restarted(given);
         ClusterState pushed = given.restarting(changed);
-        Map<String, String> restarts = restarts(pushed.problem(), Scheduler.assign(pushed.problem(), pushed), changed);
+        Map<String, String> restarts = restarts(pushed, changed);
         Startup applied = settled(pushed, isReported);
         Map<String, Places> between = places(applied.state());
         Optional<ClusterState> released = stages.changesAttributes() && stages.isPredictable()
                 ? Optional.of(given(withAttributes(applied, stages::withoutUnwritten), last, down)) : Optional.empty();
         Map<String, Places> to = released.map(state -> places(settled(state, isReported).state())).orElse(between);
-        Lazy<Set<String>> migrating =
-                new Lazy<>(() -> LiveMigrations.in(Stream.of(disabled, Optional.of(pushed), released).flatMap(Optional::stream).toList()));
+        List<ClusterState> transitions = Stream.of(draining, disabled, Optional.of(pushed), released).flatMap(Optional::stream).toList();
+        Lazy<Set<String>> migrating = new Lazy<>(() -> LiveMigrations.in(transitions));
+        Stream.of(draining, disabled, released).flatMap(Optional::stream)
+                .forEach(state -> restarts(state, Set.of()).forEach(restarts::putIfAbsent));
         cleared.ifPresent(rest -> takenAlong(rest, from, meanwhile, to).forEach(restarts::putIfAbsent));
         takenAlong(applied, from, between, to).forEach(restarts::putIfAbsent);
         Set<String> names = new LinkedHashSet<>(to.keySet());
@@ -89,6 +93,17 @@ final class ResourceMoves {
         List<ResourceMove> moves = new ArrayList<>();
         names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts, migrating)));
         return moves;
+    }
+
+    /// Cluster nodes leave before the push, so their resources move under the earlier configuration. Empty if none leaves.
+    private Optional<ClusterState> draining(ClusterState state) {
+        Map<String, UnaryOperator<NodeState>> leaving = new HashMap<>();
+        for (Node node : before.nodes().clusterNodes()) {
+            if (after.nodes().find(node.name()).isEmpty()) {
+                leaving.put(node.name(), present -> present.resting(true, false));
+            }
+        }
+        return leaving.isEmpty() ? Optional.empty() : Optional.of(state.with(leaving));
     }
 
     /// A resource that migrates live takes its new parameters along, without a restart.
@@ -195,7 +210,9 @@ final class ResourceMoves {
     }
 
     /// each resource that starts anew where it runs, with what does so before it; itself when it is the first
-    private Map<String, String> restarts(SchedulingProblem problem, Assignment plan, Set<String> changed) {
+    private Map<String, String> restarts(ClusterState state, Set<String> changed) {
+        SchedulingProblem problem = state.problem();
+        Assignment plan = Scheduler.assign(problem, state);
         Map<String, String> restarts = new LinkedHashMap<>();
         changed.forEach(name -> restarts.put(name, name));
         plan.places().forEach((instance, placed) -> {

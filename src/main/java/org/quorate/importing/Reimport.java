@@ -40,7 +40,7 @@ import org.quorate.model.edit.References;
 
 /// Replaces in a design what the files define, and keeps what only the design knows: physical facts and which machine is
 /// which, where devices stand and draw power, intentions, diagram, notes, waivers and the names of secrets. Objects are
-/// matched by node name and CIB id. A file that was not imported leaves its part as it was.
+/// matched by node name and CIB id, and resources also through a rename. A file that was not imported leaves its part as it was.
 final class Reimport {
 
     private final Design existing;
@@ -87,9 +87,11 @@ final class Reimport {
         List<Element> result = new ArrayList<>();
         Keys keys = new Keys();
         Map<String, ClusterElement> byId = nodesById();
+        List<Resource> unnamed = new ArrayList<>(existing.topology().all(Resource.class)
+                .filter(old -> !unsaid.hides(old) && imported.design().topology().named(Resource.class, old.name()).isEmpty()).toList());
         imported.design().topology().all(ClusterElement.class).forEach(element -> {
             Optional<ClusterElement> known = Optional.ofNullable(existingByKey.get(keys.next(element, element.name())))
-                    .or(() -> nodeId(element).map(byId::get));
+                    .or(() -> nodeId(element).map(byId::get)).or(() -> takeRenamed(unnamed, element));
             Element now = known.<Element>map(old -> sameOr(old, updated(old, unsaid.kept(old, element)))).orElseGet(() -> added(element));
             if (now instanceof ClusterNode node) {
                 nodes.put(element.id(), node);
@@ -100,6 +102,32 @@ final class Reimport {
                 .map(Reimport::withoutCorosync).forEach(result::add);
         existingByKey.values().stream().filter(element -> !(element instanceof QuorumDevice) && unsaid.hides(element)).forEach(result::add);
         return result;
+    }
+
+    /// Removes and returns the resource of the design that the files have under another name.
+    private static Optional<Resource> takeRenamed(List<Resource> candidates, ClusterElement fresh) {
+        Optional<Resource> renamed = candidates.stream().filter(old -> isRenamed(old, fresh)).findFirst();
+        renamed.ifPresent(candidates::remove);
+        return renamed;
+    }
+
+    /// A rename in the design keeps the first name in the id. The provider of a node is also known by that node's name or address.
+    private static boolean isRenamed(Resource old, ClusterElement fresh) {
+        if (old instanceof Primitive earlier && fresh instanceof Primitive now) {
+            boolean isSameGuest = now.guestNode().isPresent() && now.guestNode().equals(earlier.guestNode());
+            if (isSameGuest || (!socket(now).isEmpty() && socket(now).equals(socket(earlier)))) {
+                return true;
+            }
+        }
+        return old.getClass() == fresh.getClass() && NaturalId.firstName(old).equals(fresh.name());
+    }
+
+    /// Empty unless the resource specifies the address of a remote or guest node.
+    private static List<Object> socket(Primitive resource) {
+        boolean isRemote = resource.isRemoteConnection();
+        Optional<String> address = isRemote ? resource.parameter("server") : resource.meta("remote-addr");
+        Optional<String> port = isRemote ? resource.parameter("port") : resource.meta("remote-port");
+        return address.isEmpty() ? List.of() : List.of(isRemote, address, port);
     }
 
     /// in another order, options say the same
@@ -189,23 +217,11 @@ final class Reimport {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        Optional<ElementId> inherited = inherited(fresh);
-        if (inherited.isPresent()) {
-            return inherited;
-        }
         Optional<Machine> known = existing.topology().all(Machine.class).filter(machine -> machine.name().equals(wanted.get().name()))
                 .filter(machine -> !usedMachines.contains(machine.id())).findFirst();
         ElementId id = known.map(Element::id).orElseGet(() -> addMachine(wanted.get()));
         usedMachines.add(id);
         return Optional.of(id);
-    }
-
-    /// A guest node stays on its machine when the resource that starts it has got another name.
-    private Optional<ElementId> inherited(ClusterElement fresh) {
-        return !(fresh instanceof Primitive vm) || vm.guestNode().isEmpty() ? Optional.empty()
-                : existing.topology().all(Primitive.class).filter(old -> old.guestNode().equals(vm.guestNode()) && !unsaid.hides(old)
-                        && imported.design().topology().named(Primitive.class, old.name()).isEmpty())
-                        .flatMap(old -> old.machine().stream()).findFirst();
     }
 
     private ElementId addMachine(Machine machine) {

@@ -10,10 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
@@ -72,6 +75,19 @@ class ResourceMovesTest {
 
         assertThat(moves).extracting(move -> move.kind().word() + " " + move.resource() + move.why().map(" after "::concat).orElse(""))
                 .containsExactly("Restart web after db", "Stop db");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, MOVE vm, true", "true, MIGRATE vm, false"})
+    void aVmOnALeavingNodeRestartsItsServicesUnlessItMigrates(String migrates, String move, boolean restarts) {
+        IntFunction<Designs> cluster = nodes -> Designs.cluster().nodes(nodes).property("stonith-enabled", "false").guest("vm", "hut")
+                .meta("vm", "allow-migrate", migrates).resource("ledger").location("ledger", "hut", "INFINITY");
+
+        List<String> moves = moves(cluster.apply(3).location("vm", "node3", "10").design(), cluster.apply(2).design()).stream()
+                .map(each -> each.kind() + " " + each.resource()).toList();
+
+        assertThat(moves).contains(move);
+        assertThat(moves.contains("RESTART ledger")).isEqualTo(restarts);
     }
 
     @Test
