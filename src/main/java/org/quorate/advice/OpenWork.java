@@ -36,7 +36,8 @@ final class OpenWork {
         if (!edit.purchases().isEmpty()) {
             tasks.add(OutsideTask.before("Buy %s.".formatted(Names.listed(edit.purchases()))));
         }
-        for (ManualStep step : edit.manualSteps()) {
+        // A stop of the cluster is left to the change script: a new cluster needs none, and a later edit changes its commands.
+        for (ManualStep step : edit.manualSteps().stream().filter(each -> !each.isOfStop()).toList()) {
             OutsideTask.When when = step.moment() == Moment.AFTER ? OutsideTask.When.AFTER : OutsideTask.When.BEFORE;
             tasks.add(new OutsideTask(step.text(), when, List.of()));
         }

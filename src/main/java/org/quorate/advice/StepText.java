@@ -40,7 +40,7 @@ record StepText(FinalEdit edit, Part part) {
                 lines);
         detail("Interruption", interruptions(), lines);
         for (ManualStep step : part.instructions().furtherSteps()) {
-            detail(step.moment() == Moment.BEFORE ? "Manual work" : "Manual work afterwards", Stream.of(step.text()), lines);
+            detail(step.moment() == Moment.AFTER ? "Manual work afterwards" : "Manual work", Stream.of(step.text()), lines);
         }
         detail("Note", part.notes().stream(), lines);
         Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));

@@ -9,15 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
 import org.quorate.cli.GoalCases;
 import org.quorate.diff.Comparison;
+import org.quorate.diff.ScriptedChange;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChanges;
 import org.quorate.export.change.HardwareMatch;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -28,7 +31,8 @@ import org.quorate.model.PlaceTree;
 import org.quorate.model.Ports;
 import org.quorate.model.Topology;
 
-/// Advice shows and saves the manual steps that `diff` prints after it was applied, and these name all hardware that it changes.
+/// Advice shows the manual steps that `diff` prints after it was applied, and these name all hardware that it changes. It saves them as
+/// tasks, apart from a stop of the cluster.
 class AdviceStepsLawTest {
 
     private static final Path DRAFTS = Path.of("src/test/resources/cases/drafts");
@@ -57,11 +61,15 @@ class AdviceStepsLawTest {
 
     private static void assertLaw(String name, Design design) {
         Plan plan = Advise.goals(design);
-        Design applied = plan.edit().map(edit -> edit.apply(design)).orElse(design);
-        List<String> printed = Comparison.of(design, applied, Optional.empty(), Advise.CHECKER).manualSteps().stream()
-                .map(step -> step.replaceFirst("(Before|After) the script: ", "")).toList();
+        Design cured = plan.advice().isEmpty() ? design : plan.advice().getLast().after().design();
+        Design applied = plan.withOpenWork(cured);
+        List<String> printed = compare(design, cured).script().leftOut().stream().map(step -> step.message().split(": ", 2)[1]).toList();
+        List<String> ofStops = new ScriptedChange(design, cured, List.of(), UnaryOperator.identity()).manualSteps().stream()
+                .filter(ManualStep::isOfStop).map(ManualStep::text).toList();
 
-        assertThat(applied.info().listedTasks()).as(name).map(OutsideTask::text).filteredOn(printed::contains).isEqualTo(printed);
+        assertThat(compare(design, applied).manualSteps()).as(name).filteredOn(printed::contains).isEqualTo(printed);
+        assertThat(applied.info().listedTasks()).as(name).map(OutsideTask::text).filteredOn(printed::contains)
+                .isEqualTo(printed.stream().filter(step -> !ofStops.contains(step)).toList());
         List<String> shown = new ArrayList<>();
         for (PlanStep step : plan.steps()) {
             List<String> own = step.lines().stream().map(line -> line.text().replace(FinalEdit.UNSAFE_MARK, ""))
@@ -72,6 +80,10 @@ class AdviceStepsLawTest {
         }
         assertThat(shown).as(name).containsExactlyInAnyOrderElementsOf(printed);
         assertThat(unexplained(design.topology(), applied.topology())).as("%s: hardware without a step", name).isEmpty();
+    }
+
+    private static Comparison compare(Design before, Design after) {
+        return Comparison.of(before, after, Optional.empty(), Advise.CHECKER);
     }
 
     /// Returns the new objects, and those with new places, cords or ports, that no change is about.

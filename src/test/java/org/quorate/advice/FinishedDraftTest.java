@@ -89,6 +89,6 @@ class FinishedDraftTest {
                 .allMatch(target -> target.ports().stream().anyMatch(port -> port.fixedAddress().isPresent()));
         assertThat(finished.text()).contains("Assumed address of sbd-target-3", "has no monitor").doesNotContain("array");
         assertThat(finished.tasks().getFirst()).contains("3 small iSCSI targets").doesNotContain("array");
-        assertThat(finished.tasks()).filteredOn(task -> task.contains("standby")).hasSize(1);
+        assertThat(finished.tasks()).filteredOn(task -> task.contains("pcs cluster stop q2")).hasSize(1);
     }
 }

@@ -106,8 +106,8 @@ class ReportTextTest {
                 .contains("Required decisions", "the cluster has no quorum", "Tolerated failures", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
                         "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
-                        "Buy: 5 network ports and 6 network cables. Link sw-2 to sw-1. Configure ring0 on sw-2. "
-                                + "Connect a second ring0 port of each host to sw-2.")
+                        "Buy: 5 network ports and 6 network cables.", "Link sw-2 to sw-1.", "Configure ring0 on sw-2.",
+                        "Connect a second ring0 port of node1 to node3, remote1 and remote2 to sw-2.")
                 .doesNotContain("Required fixes, worst first", "Outages in the current design");
     }
 

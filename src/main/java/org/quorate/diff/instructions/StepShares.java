@@ -10,7 +10,7 @@ import org.quorate.diff.instructions.Instructions.Entry;
 /// Divides the instructions for a whole plan among its steps.
 ///
 /// An object is added, in its final state, by the first step that has it or needs it. Any other change belongs to the last step that
-/// works on its subject, because that step sets the final value. The further manual steps form one procedure, and stay together.
+/// works on its subject, because that step sets the final value. The further manual steps need all changes, so they come last.
 ///
 /// @param steps the difference that each step makes by itself
 record StepShares(Instructions whole, List<Instructions> steps) {
@@ -18,12 +18,11 @@ record StepShares(Instructions whole, List<Instructions> steps) {
     private record Share(Entry entry, int step) {}
 
     List<Instructions> all() {
-        int ofProcedure = stepsWith(topic -> topic == Topic.NODES || topic == Topic.FENCING, _ -> true).max().orElse(steps.size() - 1);
         List<Share> shares = new ArrayList<>();
         for (Entry entry : whole.entries().reversed()) {
             int firstUse = shares.stream().filter(later -> entry.instruction().isNeededBy(later.entry().instruction()))
                     .mapToInt(Share::step).min().orElse(steps.size());
-            shares.addFirst(new Share(entry, entry.topic().isChange() ? Math.min(firstUse, origin(entry)) : ofProcedure));
+            shares.addFirst(new Share(entry, entry.topic().isChange() ? Math.min(firstUse, origin(entry)) : steps.size() - 1));
         }
         List<Instructions> result = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {

@@ -16,7 +16,7 @@ enum Topic {
     MANUAL_WORK;
 
     static Topic of(ManualStep step) {
-        if (step.hardware().isEmpty() || step.moment() == Moment.AFTER) {
+        if (step.hardware().isEmpty() || step.moment() != Moment.BEFORE) {
             return MANUAL_WORK;
         }
         return switch (step.hardware().get().changes().getFirst().work()) {

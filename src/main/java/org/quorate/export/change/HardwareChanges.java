@@ -25,6 +25,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.ElementIds;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.NvSet;
 import org.quorate.model.PhysicalElement;
@@ -33,6 +34,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
@@ -54,6 +56,7 @@ public final class HardwareChanges {
     private final Topology before;
     private final Topology after;
     private final HardwareMatch match;
+    private final HardwareTurnover turnover;
     private final List<HardwareChange> changes = new ArrayList<>();
 
     /// An item of a list in both designs, or in one of them.
@@ -61,6 +64,7 @@ public final class HardwareChanges {
 
     private HardwareChanges(HardwareMatch match) {
         this.match = match;
+        turnover = new HardwareTurnover(match);
         before = match.before();
         after = match.after();
     }
@@ -71,8 +75,8 @@ public final class HardwareChanges {
     }
 
     private List<HardwareChange> all() {
-        match.installed().forEach(element -> changes.add(new Added(element)));
-        match.unconfirmed().forEach(element -> changes.add(new Unconfirmed(new Added(element))));
+        turnover.installed().forEach(element -> changes.add(new Added(element)));
+        turnover.unconfirmed().forEach(element -> changes.add(new Unconfirmed(new Added(element))));
         for (PhysicalElement now : after.all(PhysicalElement.class).toList()) {
             Optional<PhysicalElement> old = match.earlier(now);
             if (old.isEmpty()) {
@@ -85,14 +89,14 @@ public final class HardwareChanges {
         if (changes.stream().noneMatch(Resized.class::isInstance)) {
             compareUtilization();
         }
-        match.removed().forEach(element -> changes.add(new Removed(element)));
+        turnover.removed().forEach(element -> changes.add(new Removed(element)));
         return List.copyOf(changes);
     }
 
     /// The uplinks and volumes of a new object are work of their own.
     private void addParts(PhysicalElement added) {
-        boolean isCertain = match.installed().contains(added);
-        if ((added instanceof Switch || added instanceof SharedStorage) && (isCertain || match.unconfirmed().contains(added))) {
+        boolean isCertain = turnover.installed().contains(added);
+        if ((added instanceof Switch || added instanceof SharedStorage) && (isCertain || turnover.unconfirmed().contains(added))) {
             String key = added instanceof Switch ? "uplinks" : "luns";
             for (Object part : (List<?>) Components.get((Record) added, key)) {
                 HardwareChange change = new Altered(added, key, Optional.empty(), Optional.of(part));
@@ -119,10 +123,17 @@ public final class HardwareChanges {
         }
     }
 
+    /// A rack instead of its site, or the reverse, is only more or less exact, unless the rack is new.
     private void comparePlaces(Element old, Element now) {
-        Optional<ElementId> place = PlaceTree.place(now);
-        if (!match.agree(PlaceTree.place(old), place)) {
-            changes.add(new Moved(now, place.orElseThrow()));
+        if (match.agree(PlaceTree.place(old), PlaceTree.place(now))) {
+            return;
+        }
+        ElementId origin = PlaceTree.place(old).orElseThrow();
+        ElementId place = PlaceTree.place(now).orElseThrow();
+        boolean isNested = PlaceTree.of(after).isIn(place, origin) || PlaceTree.of(before).isIn(origin, place);
+        boolean isInMachine = before.find(origin, Machine.class).isPresent() || after.find(place, Machine.class).isPresent();
+        if (!isNested || isInMachine || turnover.isInstalled(place) || now instanceof QuorumDevice) {
+            changes.add(new Moved(now, place));
         }
     }
 
@@ -132,7 +143,7 @@ public final class HardwareChanges {
         }
         for (Versions<Port> port : paired(old, now, (one, other) -> match.agree(one.network(), other.network()))) {
             boolean isInBoth = port.old().isPresent() && port.now().isPresent();
-            boolean isOmitted = port.now().isEmpty() && match.isStillUsed(port.old().orElseThrow());
+            boolean isOmitted = port.now().isEmpty() && turnover.isStillUsed(port.old().orElseThrow());
             if (isInBoth ? !match.agree(port.old().get().through(), port.now().get().through()) : !isOmitted) {
                 changes.add(new Recabled(owner, port.old(), port.now(), isOfBmc));
             }
@@ -199,12 +210,12 @@ public final class HardwareChanges {
         Optional<Lun> now = change.now().filter(Lun.class::isInstance).map(Lun.class::cast);
         boolean isMirrored = now.filter(volume -> !volume.mirrors().isEmpty()).isPresent()
                 && old.filter(volume -> !volume.mirrors().isEmpty()).isEmpty();
-        boolean isOfNewHardware = ElementIds.within(change.now()).anyMatch(match::isInstalled)
-                || (old.isEmpty() && now.filter(match::isNewSbdDisk).isPresent());
+        boolean isOfNewHardware = ElementIds.within(change.now()).anyMatch(turnover::isInstalled)
+                || (old.isEmpty() && now.filter(turnover::isNewSbdDisk).isPresent());
         boolean onlySaysMore = old.isPresent() && now.isPresent() && match.agree(old, now);
         if (isMirrored || isOfNewHardware || !(isFirstValue || onlySaysMore)) {
             changes.add(change);
-        } else if (match.describesRoom() && (isFirstValue || (old.orElseThrow().witness().isEmpty() && now.orElseThrow().witness()
+        } else if (turnover.describesRoom() && (isFirstValue || (old.orElseThrow().witness().isEmpty() && now.orElseThrow().witness()
                 .isPresent()))) {
             changes.add(new Unconfirmed(change));
         }

@@ -1,10 +1,8 @@
 package org.quorate.export.change;
 
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,11 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
-import org.quorate.designfile.ElementEntries;
-import org.quorate.model.ClusterElement;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -28,19 +22,16 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
-import org.quorate.model.Port;
-import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
-import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
-/// Tells hardware that comes or goes from hardware that one of two designs only describes better, or names differently.
+/// Finds the hardware of one design in another, even if it is renamed or replaced there.
 public final class HardwareMatch {
 
     /// Each kind needs only kinds before it.
@@ -56,50 +47,14 @@ public final class HardwareMatch {
 
     /// For an earlier id, that of the object which takes over its users, whether it is renamed or replaced.
     private final Map<ElementId, ElementId> successors = new HashMap<>();
-    private final boolean describesRoom;
-    private final List<PhysicalElement> installed = new ArrayList<>();
-    private final List<PhysicalElement> unconfirmed = new ArrayList<>();
-    private final List<PhysicalElement> removed = new ArrayList<>();
 
     public HardwareMatch(Topology before, Topology after) {
         this.before = before;
         this.after = after;
-        describesRoom = !before.all(PhysicalElement.class).allMatch(ElementEntries::hasOnlyName);
-        boolean haveHardware = has(before, PhysicalElement.class) && has(after, PhysicalElement.class);
-        if (!haveHardware || unmatched(before, after).isEmpty() && unmatched(after, before).isEmpty()) {
-            return;
-        }
-        Map<ElementId, List<Element>> earlierUsers = users(before);
-        Map<ElementId, List<Element>> laterUsers = users(after);
-        KINDS.reversed().forEach(kind -> findSuccessors(kind, earlierUsers, laterUsers));
-        findAdditions(laterUsers);
-        Set<ElementId> omitted = withReferences(gapFillers(before, after, earlierUsers), before, after);
-        removed.addAll(onlyIn(before, after, earlierUsers, omitted).reversed());
-        removed.removeIf(element -> element instanceof Machine && ElementEntries.hasOnlyName(element) || isStillUsed(element));
-    }
-
-    /// An object of a kind that the earlier design lacks is new if something new or changed needs it.
-    private void findAdditions(Map<ElementId, List<Element>> users) {
-        List<PhysicalElement> fillers = gapFillers(after, before, users);
-        Set<ElementId> described = withReferences(fillers, after, before);
-        List<PhysicalElement> needed = new ArrayList<>(onlyIn(after, before, users, described));
-        for (PhysicalElement element : unmatched(after, before)) {
-            boolean hasUser = users.getOrDefault(element.id(), List.of()).stream()
-                    .anyMatch(user -> user instanceof ClusterElement || counterpart(user, before).isPresent());
-            boolean hasSbdDisk = element instanceof SharedStorage storage && storage.luns().stream().anyMatch(this::isNewSbdDisk);
-            if (hasSbdDisk || (hasUser && !described.contains(element.id()))) {
-                needed.add(element);
-            }
-        }
-        Set<ElementId> added = withReferences(needed, after, before);
-        // A VM without a storage may have a local disk, so its storage can be new.
-        Set<ElementId> existing = withReferences(fillers.stream().filter(each -> !(each instanceof SharedStorage)).toList(), after, before);
-        for (PhysicalElement element : unmatched(after, before)) {
-            if (added.contains(element.id()) && !described.contains(element.id())) {
-                installed.add(element);
-            } else if (describesRoom && !existing.contains(element.id())) {
-                unconfirmed.add(element);
-            }
+        if (!unmatched(before, after).isEmpty() && !unmatched(after, before).isEmpty()) {
+            Map<ElementId, List<Element>> earlierUsers = users(before);
+            Map<ElementId, List<Element>> laterUsers = users(after);
+            KINDS.reversed().forEach(kind -> findSuccessors(kind, earlierUsers, laterUsers));
         }
     }
 
@@ -111,67 +66,9 @@ public final class HardwareMatch {
         return after;
     }
 
-    /// Whether the earlier design has more than the names of machines, which is all that an import finds.
-    boolean describesRoom() {
-        return describesRoom;
-    }
-
-    boolean isNewSbdDisk(Lun volume) {
-        return holdsSbdDisk(volume, after) && !holdsSbdDisk(volume, before);
-    }
-
-    private static boolean holdsSbdDisk(Lun volume, Topology topology) {
-        return topology.cluster().sbd().filter(sbd -> sbd.disks().stream().anyMatch(volume::holds)).isPresent();
-    }
-
-    /// Whether the later cluster still names an address or a device of earlier hardware, and no later hardware has it.
-    boolean isStillUsed(Object hardware) {
-        Stream<Object> parts = !(hardware instanceof Network network) ? Stream.of(hardware)
-                : before.all(PhysicalElement.class).flatMap(each -> Ports.on(each, network.id()).stream());
-        List<Object> configuration = Stream.<Object>concat(after.all(ClusterElement.class), after.cluster().sbd().stream()).toList();
-        List<PhysicalElement> room = after.all(PhysicalElement.class).toList();
-        return parts.flatMap(HardwareMatch::handles).anyMatch(handle -> mentions(configuration, handle) && !mentions(room, handle));
-    }
-
-    /// Returns the texts by which a cluster's configuration can refer to hardware.
-    private static Stream<String> handles(Object hardware) {
-        Stream<String> own = switch (hardware) {
-            case Port port -> port.fixedAddress().map(Addresses::plain).stream();
-            case Pdu pdu -> pdu.address().stream();
-            case SharedStorage storage -> Stream.concat(Stream.of(storage.name()),
-                    storage.luns().stream().map(volume -> volume.device().orElse(volume.name())));
-            default -> Stream.empty();
-        };
-        return hardware instanceof Element element ? Stream.concat(own, Ports.all(element).stream().flatMap(HardwareMatch::handles)) : own;
-    }
-
-    private static boolean mentions(Object value, String handle) {
-        Pattern word = Pattern.compile("(?<![\\w.])" + Pattern.quote(handle) + "(?!\\w)");
-        return Components.contains(value, part -> part instanceof String text && word.matcher(text).find());
-    }
-
-    /// The new hardware, each object after those that it needs.
-    List<PhysicalElement> installed() {
-        return installed;
-    }
-
-    boolean isInstalled(ElementId id) {
-        return installed.stream().anyMatch(element -> element.id().equals(id));
-    }
-
-    /// The hardware that may be new, or only newly described.
-    List<PhysicalElement> unconfirmed() {
-        return unconfirmed;
-    }
-
     /// Returns the id of the object that has the role of an earlier one in the later design.
     public ElementId successor(ElementId id) {
         return successors.getOrDefault(id, id);
-    }
-
-    /// The hardware that goes, each object before those that it needs.
-    List<PhysicalElement> removed() {
-        return removed;
     }
 
     /// Returns an object of the later design as the earlier one has it.
@@ -216,7 +113,7 @@ public final class HardwareMatch {
         return value.equals(Optional.empty()) || value.equals(List.of()) || value.equals(false);
     }
 
-    private static List<String> parts(Record record) {
+    static List<String> parts(Record record) {
         return Arrays.stream(record.getClass().getRecordComponents()).map(RecordComponent::getName)
                 .filter(name -> !(record instanceof Element && IDENTITY.contains(name)) && !UNCOMPARED.contains(name)).toList();
     }
@@ -270,87 +167,13 @@ public final class HardwareMatch {
         return addresses.isEmpty() ? List.of(keys) : List.of(addresses, keys);
     }
 
-    /// Returns the hardware that one design has and the other would have listed. A design without racks says nothing about any rack, and
-    /// one with only the names of machines, as after an import, lists only those of the cluster.
-    private List<PhysicalElement> onlyIn(Topology own, Topology other, Map<ElementId, List<Element>> users, Set<ElementId> described) {
-        boolean hasOnlyNames = other.all(PhysicalElement.class).allMatch(ElementEntries::hasOnlyName);
-        List<PhysicalElement> found = new ArrayList<>();
-        for (PhysicalElement element : unmatched(own, other)) {
-            boolean isOfCluster = users.getOrDefault(element.id(), List.of()).stream().anyMatch(ClusterElement.class::isInstance);
-            boolean wouldBeListed = element instanceof Machine ? isOfCluster || !hasOnlyNames : has(other, element.getClass());
-            if (wouldBeListed && !described.contains(element.id())) {
-                found.add(element);
-            }
-        }
-        return found;
-    }
-
-    /// Returns the objects that only one design has, and to which a common object refers where it has no value in the other design.
-    private List<PhysicalElement> gapFillers(Topology own, Topology other, Map<ElementId, List<Element>> users) {
-        List<PhysicalElement> fillers = new ArrayList<>();
-        for (PhysicalElement element : unmatched(own, other)) {
-            for (Element user : users.getOrDefault(element.id(), List.of())) {
-                if (counterpart(user, other).filter(same -> fillsGap(same, withoutOptions(user), element.id())).isPresent()) {
-                    fillers.add(element);
-                    break;
-                }
-            }
-        }
-        return fillers;
-    }
-
-    /// Removes the references whose absence has a meaning. For example, a volume without a mirror is simulated as the only copy.
-    private static Element withoutOptions(Element element) {
-        return switch (element) {
-            case SharedStorage storage -> storage.withLuns(storage.luns().stream().map(HardwareMatch::withoutCopies).toList());
-            case Switch device -> new Switch(device.id(), device.name(), device.place(), List.of(), device.supplies());
-            default -> element;
-        };
-    }
-
-    private static Lun withoutCopies(Lun volume) {
-        return new Lun(volume.name(), volume.device(), volume.size(), volume.users());
-    }
-
-    /// Returns some objects that only one design has, and all such objects that they refer to.
-    private Set<ElementId> withReferences(List<PhysicalElement> objects, Topology own, Topology other) {
-        Deque<Element> queue = new ArrayDeque<>(objects);
-        Set<ElementId> found = new HashSet<>();
-        while (!queue.isEmpty()) {
-            Element element = queue.remove();
-            if (counterpart(element, other).isEmpty() && found.add(element.id())) {
-                ElementIds.within(element).forEach(id -> own.find(id).ifPresent(queue::add));
-            }
-        }
-        return found;
-    }
-
-    /// Whether the full value refers to an object at a place where the sparse one says nothing.
-    private boolean fillsGap(Object sparse, Object full, ElementId id) {
-        if (ElementIds.within(full).noneMatch(id::equals)) {
-            return false;
-        }
-        return isUnstated(sparse) || switch (sparse) {
-            case Optional<?> value -> fillsGap(value.orElseThrow(), ((Optional<?>) full).orElseThrow(), id);
-            case List<?> items -> items.stream().anyMatch(item -> fillsGapOfItem(item, (List<?>) full, id));
-            case ElementId _ -> false;
-            case Record record -> parts(record).stream()
-                    .anyMatch(part -> fillsGap(Components.get(record, part), Components.get((Record) full, part), id));
-            default -> false;
-        };
-    }
-
-    private boolean fillsGapOfItem(Object sparse, List<?> full, ElementId id) {
-        return full.stream().anyMatch(item -> agree(sparse, item) && fillsGap(sparse, item, id));
-    }
-
-    private Optional<? extends Element> counterpart(Element element, Topology other) {
+    Optional<? extends Element> counterpart(Element element, Topology other) {
         return element instanceof PhysicalElement
                 ? other.elements().find(renamed.getOrDefault(element.id(), element.id()), element.getClass())
                 : other.named(element.getClass(), element.name());
     }
 
-    private List<PhysicalElement> unmatched(Topology own, Topology other) {
+    List<PhysicalElement> unmatched(Topology own, Topology other) {
         return KINDS.stream().flatMap(kind -> unmatched(own, other, kind).stream()).toList();
     }
 
@@ -359,7 +182,7 @@ public final class HardwareMatch {
     }
 
     /// Returns the elements that refer to each object.
-    private static Map<ElementId, List<Element>> users(Topology topology) {
+    static Map<ElementId, List<Element>> users(Topology topology) {
         Map<ElementId, List<Element>> users = new HashMap<>();
         for (Element user : topology.elements()) {
             for (ElementId id : ElementIds.within(user).filter(id -> !id.equals(user.id())).distinct().toList()) {
@@ -367,9 +190,5 @@ public final class HardwareMatch {
             }
         }
         return users;
-    }
-
-    private static boolean has(Topology topology, Class<? extends Element> kind) {
-        return topology.all(kind).findAny().isPresent();
     }
 }

@@ -74,7 +74,7 @@ public final class SbdValues {
     }
 
     /// Whether the topology was read from a cluster that runs sbd.
-    static boolean isRunning(Topology topology) {
+    public static boolean isRunning(Topology topology) {
         return topology.cluster().property("have-watchdog").filter(CibBoolean::isTrue).isPresent();
     }
 

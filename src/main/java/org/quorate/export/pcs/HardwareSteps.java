@@ -105,7 +105,7 @@ public final class HardwareSteps {
         String procedure = task.outage() == Outage.NONE ? "" : new SafeShutdown(before).around(running, task.outage()
                 == Outage.POWERED_OFF);
         return new ManualStep(task.stage().moment(), action + pace + task.detail() + procedure, Optional.of(objects.getFirst().id()),
-                Optional.of(new ManualStep.Hardware(action, alike.stream().map(Work::change).toList())));
+                Optional.of(new ManualStep.Hardware(action, alike.stream().map(Work::change).toList())), false);
     }
 
     private static String plural(String wordsWithNoun) {
@@ -122,7 +122,7 @@ public final class HardwareSteps {
         String text = parts.stream().map(ManualStep::text).collect(Collectors.joining(" ", "Unless already done: ", ""));
         String action = parts.getFirst().hardware().orElseThrow().action();
         return new ManualStep(Moment.BEFORE, text, parts.getFirst().element(),
-                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList())));
+                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList())), false);
     }
 
     /// The move of the quorum device is among the hardware changes.

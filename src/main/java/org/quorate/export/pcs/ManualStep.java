@@ -10,7 +10,8 @@ import org.quorate.model.ElementId;
 /// @param text     an imperative
 /// @param element  what it is about; empty: the cluster as a whole
 /// @param hardware empty unless it is work in the machine room
-public record ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware) {
+/// @param isOfStop whether it belongs to a stop of the whole cluster, and is safe only in its place among the other steps
+public record ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware, boolean isOfStop) {
 
     /// When a step is due, in relation to all functions of the script.
     public enum Moment {
@@ -21,7 +22,7 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
     public record Hardware(String action, List<HardwareChange> changes) {}
 
     ManualStep(Moment moment, String text, Optional<ElementId> element) {
-        this(moment, text, element, Optional.empty());
+        this(moment, text, element, Optional.empty(), false);
     }
 
     static ManualStep before(String text) {
@@ -33,11 +34,15 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
     }
 
     ManualStep at(Moment other) {
-        return new ManualStep(other, text, element, hardware);
+        return new ManualStep(other, text, element, hardware, isOfStop);
+    }
+
+    ManualStep inStop() {
+        return new ManualStep(moment, text, element, hardware, true);
     }
 
     ManualStep about(ElementId subject) {
-        return new ManualStep(moment, text, Optional.of(subject), hardware);
+        return new ManualStep(moment, text, Optional.of(subject), hardware, isOfStop);
     }
 
     /// Returns the text with its moment, for a list that does not show the script.

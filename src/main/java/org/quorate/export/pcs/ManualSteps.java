@@ -116,9 +116,9 @@ final class ManualSteps {
         for (ClusterStop stop : corosync.stops()) {
             if (stop.position() == position) {
                 StopSteps around = new StopSteps(stop, corosync);
-                add(around.stopping());
+                add(around.stopping().stream().map(ManualStep::inStop).toList());
                 stop.function().ifPresent(function -> run(function, true));
-                add(around.starting());
+                add(around.starting().stream().map(ManualStep::inStop).toList());
             }
         }
     }

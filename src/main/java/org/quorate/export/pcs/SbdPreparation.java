@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.export.change.SbdValues;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
@@ -20,6 +21,7 @@ record SbdPreparation(Facts before, Facts after) {
 
     List<ManualStep> steps() {
         List<ManualStep> steps = new ArrayList<>(ofNodes());
+        add(steps, unconfirmed(), "Check that sbd runs on %s, because fencing now relies on it: pcs stonith sbd status");
         List<String> disks = disks(after);
         boolean hasNewDisks = !disks(before).containsAll(disks);
         List<Node> users = hasNewDisks ? after.nodes().all().stream().filter(after.fencing()::isByDisk).toList()
@@ -31,6 +33,16 @@ record SbdPreparation(Facts before, Facts after) {
                     "Watch the log of sbd for lost disks. %s has no monitor, because one lost disk would fail it.".formatted(device))));
         }
         return steps;
+    }
+
+    /// A cluster's files get their SBD settings from the design, so only the CIB can confirm that sbd runs.
+    private List<Node> unconfirmed() {
+        if (before.topology().cluster().sbd().isEmpty() || SbdValues.isRunning(before.topology())) {
+            return List.of();
+        }
+        List<Node> installing = newly(SbdPreparation::runsSbd);
+        return newly((facts, node) -> facts.fencing().isByWatchdog(node) || facts.fencing().isByDisk(node)).stream()
+                .filter(node -> !installing.contains(node)).toList();
     }
 
     /// Returns the remote nodes that run sbd only after the change, although the cluster already has them.

@@ -70,6 +70,25 @@ class ManualStepsTest {
     }
 
     @Test
+    void aMoreExactPlaceIsNoMove() throws UnusableFileException {
+        String inRack = DESIGN.replace("  racks: [{name: rack-1}", "  sites: [{name: hall}]\n  racks: [{name: rack-1, site: hall}");
+        String inSite = inRack.replace("place: rack-1", "place: hall");
+
+        assertThat(steps(inSite, inRack)).isEmpty();
+        assertThat(steps(inRack, inSite)).isEmpty();
+    }
+
+    @Test
+    void sbdThatTheCibDoesNotReportIsCheckedBeforeFencingReliesOnIt() throws UnusableFileException {
+        String before = DESIGN + "  sbd: {}\n  properties: {have-watchdog: false}\n";
+        String after = before.replace("properties: {", "properties: {stonith-watchdog-timeout: 10, ");
+
+        assertThat(steps(before, after)).anyMatch(step -> step.startsWith(BEFORE + "Check that sbd runs on n1 and n2"));
+        assertThat(steps(before.replace("false", "true"), after.replace("false", "true"))).noneMatch(step -> step.contains(
+                "sbd runs on n1"));
+    }
+
+    @Test
     void whatMayBeInPlaceAlreadyIsOneStep() throws UnusableFileException {
         String withoutStorage = DESIGN.replace("  storage: [{name: san, luns: [{name: data, size: 100}]}]\n", "");
 
