@@ -80,7 +80,9 @@ final class RandomMeeting {
             return dropped;
         }
         Numbering numbering = new Numbering(dropped, Facts.of(dropped.topology()));
-        Design numbered = committed(numbering.sparingEdit(numbering.rows().stream().map(Numbering.Row::first).toList()), dropped);
+        // A row of BMCs can start with a host name, which the dialog does not accept.
+        List<String> firsts = numbering.rows().stream().map(row -> row.first().endsWith("-bmc") ? "10.0.9.150" : row.first()).toList();
+        Design numbered = committed(numbering.sparingEdit(firsts), dropped);
         FenceAll fencing = new FenceAll(numbered, Facts.of(numbered.topology()));
         return committed(fencing.offer(new FenceAll.Access("{name}-bmc", "admin", "bmc")).edit(), numbered);
     }
