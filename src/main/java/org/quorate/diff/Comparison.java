@@ -129,7 +129,7 @@ public final class Comparison {
     }
 
     private List<Hazard> findHazards() {
-        return judged().map(both -> Hazards.of(before, OperatorSettings.keep(scripted.kept(), after), changes, both.earlier(), both
+        return judged().map(both -> Hazards.of(before, OperatorSettings.keep(scripted.kept(), after), both.earlier(), both
                 .later()))
                 .orElse(List.of());
     }

@@ -7,7 +7,6 @@ import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
-import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.CorosyncChange;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -29,12 +28,11 @@ public final class Hazards {
         this.after = after;
     }
 
-    /// @param changes what differs between the two
-    public static List<Hazard> of(Design before, Design after, List<ObjectChange> changes) {
-        return of(before, after, changes, Facts.of(before.topology()), Facts.of(after.topology()));
+    public static List<Hazard> of(Design before, Design after) {
+        return of(before, after, Facts.of(before.topology()), Facts.of(after.topology()));
     }
 
-    static List<Hazard> of(Design before, Design after, List<ObjectChange> changes, Facts old, Facts now) {
+    static List<Hazard> of(Design before, Design after, Facts old, Facts now) {
         Hazards hazards = new Hazards(before, after);
         hazards.fencing(old, now);
         hazards.disabledRemotes(old, now);

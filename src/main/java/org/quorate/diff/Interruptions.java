@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -38,17 +38,17 @@ public final class Interruptions {
     ///
     /// @param explainsStops whether it also gives each reason for a stop of the whole cluster
     public static List<String> ofProposal(Design before, Design after, Optional<Observed> status, boolean explainsStops) {
-        return ofProposal(before, after, status, explainsStops, changes -> Hazards.of(before, after, changes));
+        return ofProposal(before, after, status, explainsStops, () -> Hazards.of(before, after));
     }
 
     /// The same for advice, whose designs have their facts already.
     public static List<String> ofAdvice(CheckedDesign before, Design after, Facts itsFacts) {
         return ofProposal(before.design(), after, before.facts().observed(), false,
-                changes -> Hazards.of(before.design(), after, changes, before.facts().withoutStatus(), itsFacts.withoutStatus()));
+                () -> Hazards.of(before.design(), after, before.facts().withoutStatus(), itsFacts.withoutStatus()));
     }
 
     private static List<String> ofProposal(Design before, Design after, Optional<Observed> status, boolean explainsStops,
-            Function<List<ObjectChange>, List<Hazard>> findHazards) {
+            Supplier<List<Hazard>> findHazards) {
         List<ObjectChange> changes = Differences.between(before, after);
         if (changes.isEmpty()) {
             return List.of();
@@ -56,7 +56,7 @@ public final class Interruptions {
         if (after.topology().elements().size() > MOST_OBJECTS) {
             return List.of("Interruptions were not simulated for this large design. Run 'quorate diff' before you change the cluster.");
         }
-        List<Hazard> hazards = findHazards.apply(changes);
+        List<Hazard> hazards = findHazards.get();
         return Stream.concat(of(before, after, changes, hazards, status).stream(),
                 hazards.stream().filter(each -> explainsStops || !each.isStop()).map(Hazard::what)).toList();
     }

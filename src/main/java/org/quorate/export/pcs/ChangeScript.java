@@ -31,7 +31,6 @@ import org.quorate.export.pcs.command.Adapted;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlanner;
-import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.RunTime;
@@ -56,7 +55,6 @@ public final class ChangeScript {
 
     private final Design after;
     private final List<String> unknownImpact;
-    private final List<String> refusals;
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final Renames renames;
@@ -91,7 +89,6 @@ public final class ChangeScript {
         runner = new RunnerCall(text, options.runner());
         unknownImpact = SettingProcedure.unknownImpact(changes).stream().toList();
         version = Adapted.of(after, options.target()).version();
-        refusals = PcsRefusals.ofChangedLinks(before.topology(), after.topology(), version);
         Side old = side(withoutKept);
         Side now = side(after);
         whole = now.plan();
@@ -268,7 +265,6 @@ public final class ChangeScript {
         text.paragraph(stages.description());
         text.list("Goals (simulated):", options.goals());
         text.errorsAfterChange(options.findings());
-        text.refusals(refusals);
     }
 
     private void variables(List<String> functions) {

@@ -20,6 +20,7 @@ import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Device;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
+import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
@@ -99,6 +100,8 @@ public final class CorosyncChange {
     /// Source: Pacemaker Administration, "Detach and Reattach"
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(rename().flatMap(RenameSteps::risk).stream().toList());
+        // pcs checks these only in the stopped cluster.
+        warnings.addAll(PcsRefusals.ofChangedLinks(before.topology(), after.topology(), version));
         if (keepsResourcesRunning() && !before.remotes().isEmpty()) {
             warnings.add("Pacemaker's manual forbids a stop in maintenance mode with remote or guest nodes. "
                     + "To follow it, disable their connections and VMs before the stop, and enable them afterwards.");

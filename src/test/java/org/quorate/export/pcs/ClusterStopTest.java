@@ -46,7 +46,7 @@ class ClusterStopTest {
     }
 
     private static List<String> risks(Design before, Design after) {
-        return Hazards.of(before, after, Differences.between(before, after)).stream().map(Hazard::told).toList();
+        return Hazards.of(before, after).stream().map(Hazard::told).toList();
     }
 
     private static Design random(Random random) throws UnusableFileException {
@@ -72,7 +72,7 @@ class ClusterStopTest {
                     work.add("start");
                 }
             }
-            long announced = Hazards.of(before, after, List.of()).stream().filter(Hazard::isStop).count();
+            long announced = Hazards.of(before, after).stream().filter(Hazard::isStop).count();
             boolean losesSbd = before.topology().cluster().sbd().isPresent() && after.topology().cluster().sbd().isEmpty();
             boolean changesNodes = Differences.between(before, after).stream().anyMatch(change -> change.title().startsWith("node "));
 
@@ -142,6 +142,13 @@ class ClusterStopTest {
     void aStopInMaintenanceModeWarnsOfRemoteNodes() throws UnusableFileException {
         assertThat(risks(design("ash", 3, REMOTE), design("ash", 3, REMOTE + LINK_MODE))).anyMatch(risk -> risk.contains("forbids"));
         assertThat(risks(design("ash", 3, ""), design("ash", 3, LINK_MODE))).noneMatch(risk -> risk.contains("forbids"));
+    }
+
+    @Test
+    void aLinkOptionThatPcsRefusesIsARisk() throws UnusableFileException {
+        String link = "  corosync: {links: [{number: 0, options: {knet_ping_interval: 500}}]}\n";
+
+        assertThat(risks(design("ash", 3, ""), design("ash", 3, link))).anyMatch(risk -> risk.contains("set both ping_interval"));
     }
 
     @Test

@@ -73,7 +73,7 @@ class CorosyncChangeTest {
     }
 
     private static List<String> stops(String before, String after) throws UnusableFileException {
-        return Hazards.of(design(before), design(after), List.of()).stream().filter(Hazard::isStop).map(Hazard::what).toList();
+        return Hazards.of(design(before), design(after)).stream().filter(Hazard::isStop).map(Hazard::what).toList();
     }
 
     private static List<String> steps(String before, String after) throws UnusableFileException {
@@ -114,7 +114,7 @@ class CorosyncChangeTest {
                         .design();
 
         assertThat(Differences.between(before, after)).hasSize(1);
-        assertThat(Hazards.of(before, after, List.of())).isEmpty();
+        assertThat(Hazards.of(before, after)).isEmpty();
         assertThat(ChangeScriptTest.ownPart(before, after)).contains("quorum device add model net").doesNotContain("two_node");
     }
 

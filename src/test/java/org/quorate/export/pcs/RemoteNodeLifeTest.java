@@ -101,7 +101,7 @@ class RemoteNodeLifeTest {
 
     @Test
     void aRemoteNodeBecomesAClusterNodeOnlyInTwoChanges() {
-        assertThat(Hazards.of(withRemote("far", "10.0.0.31").design(), cluster().node("far").design(), List.of()))
+        assertThat(Hazards.of(withRemote("far", "10.0.0.31").design(), cluster().node("far").design()))
                 .anySatisfy(hazard -> assertThat(hazard.instead()).startsWith("Make two changes"));
     }
 

@@ -95,7 +95,7 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
 
     private static Exported changes(Design before, Design after, ExportOptions header) {
         List<ObjectChange> changes = Differences.between(before, after);
-        List<Hazard> hazards = Hazards.of(before, after, changes);
+        List<Hazard> hazards = Hazards.of(before, after);
         List<String> interruptions = changes.isEmpty() ? List.of() : Interruptions.of(before, after, changes, hazards);
         ExportOptions options = header.withInterruptions(interruptions);
         ExportResult whole = changeScript(before, after, options);

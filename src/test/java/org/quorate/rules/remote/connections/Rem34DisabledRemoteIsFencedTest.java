@@ -33,7 +33,7 @@ class Rem34DisabledRemoteIsFencedTest {
         Design without = Designs.cluster().hosts(3).fenceEach().design();
         Design enabled = Designs.cluster().hosts(3).remote("edge").fenceEach().design();
 
-        assertThat(Hazards.of(without, disabled().design(), List.of())).map(Hazard::nodes).containsExactly(List.of("edge"));
-        assertThat(Hazards.of(enabled, disabled().design(), List.of())).isEmpty();
+        assertThat(Hazards.of(without, disabled().design())).map(Hazard::nodes).containsExactly(List.of("edge"));
+        assertThat(Hazards.of(enabled, disabled().design())).isEmpty();
     }
 }
