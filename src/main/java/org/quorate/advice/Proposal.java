@@ -12,7 +12,12 @@ public sealed interface Proposal permits Advice, NoAdvice {
     /// Returns the text that every front end shows, after the description of the weakness.
     List<Line> lines();
 
-    record Line(Role role, String text) {
+    /// @param headline the text without its procedure
+    record Line(Role role, String text, String headline) {
+
+        public Line(Role role, String text) {
+            this(role, text, text);
+        }
 
         static Line buying(List<String> purchases) {
             return new Line(Role.PURCHASE, "Buy: %s.".formatted(Names.listed(purchases)));

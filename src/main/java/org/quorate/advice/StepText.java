@@ -29,8 +29,12 @@ record StepText(FinalEdit edit, Part part) {
             lines.addAll(edit.shoppingList());
         }
         List<String> unsafe = part.unsafeInstructions();
-        for (String instruction : part.instructions().changes()) {
-            lines.add(new Line(Role.CHANGE, unsafe.contains(instruction) ? markedUnsafe(instruction) : instruction));
+        List<String> changes = part.instructions().changes();
+        List<String> headlines = part.instructions().headlines();
+        for (int i = 0; i < changes.size(); i++) {
+            String change = changes.get(i);
+            String end = unsafe.contains(change) ? FinalEdit.UNSAFE_MARK + "." : ".";
+            lines.add(new Line(Role.CHANGE, change.substring(0, change.length() - 1) + end, headlines.get(i) + end));
         }
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         detail("Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
@@ -47,10 +51,6 @@ record StepText(FinalEdit edit, Part part) {
         part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         return lines;
-    }
-
-    private static String markedUnsafe(String sentences) {
-        return sentences.substring(0, sentences.length() - 1) + FinalEdit.UNSAFE_MARK + ".";
     }
 
     private String result() {

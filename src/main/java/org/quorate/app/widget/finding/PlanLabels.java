@@ -25,13 +25,13 @@ public final class PlanLabels {
         return Stream.concat(answer(plan).stream(), details(plan).stream()).toList();
     }
 
-    /// Returns what to buy, and the changes if the plan has only one step.
+    /// Returns what to buy, and the changes without their procedures if the plan has only one step.
     public static List<Node> answer(Plan plan) {
         List<Node> labels = new ArrayList<>();
         plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary, "strong")));
         if (plan.steps().size() == 1) {
             plan.steps().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
-                    .forEach(line -> labels.add(label(line)));
+                    .forEach(line -> labels.add(label(new Proposal.Line(line.role(), line.headline()))));
         }
         return labels;
     }
@@ -45,7 +45,13 @@ public final class PlanLabels {
             if (isNumbered) {
                 labels.add(Labels.wrapped((i + 1) + ". " + step.description()));
             }
-            step.lines().stream().filter(line -> isNumbered || !ANSWER.contains(line.role())).forEach(line -> labels.add(label(line)));
+            for (Proposal.Line line : step.lines()) {
+                if (isNumbered || !ANSWER.contains(line.role())) {
+                    labels.add(label(line));
+                } else if (!line.text().equals(line.headline())) {
+                    labels.add(label(new Proposal.Line(Proposal.Role.DETAIL, line.text())));
+                }
+            }
         }
         return labels;
     }

@@ -31,7 +31,7 @@ class WorkForHandsTest {
 
     @Test
     void aRackIsToldByItsPresentName() {
-        assertThat(steps(renamed, Edit.put("", moved).apply(renamed))).singleElement().asString().contains("Move host node3", "to row-7");
+        assertThat(steps(renamed, Edit.put("", moved).apply(renamed))).singleElement().asString().contains("Move node3 to row-7");
     }
 
     @Test
