@@ -1,6 +1,7 @@
 # Adds the removal of nodes to the stand-ins of cluster-on-a-file.bash. running.conf is what Corosync has loaded.
 #   STOP_AFTER=N  kills the script that "change" has started after its Nth change to the cluster
 #   BUSY=N        Corosync refuses the first N reloads
+#   MISSED=yes    the controller misses the first request to forget oak1
 #   REFUSED=yes   pcs refuses to remove a cluster node
 export HERE=$PWD
 for name in pcs crm_resource; do mv "bin/$name" "bin/plain-$name"; done
@@ -41,6 +42,10 @@ if [[ $1 == --refresh ]]; then "$HERE/bin/changed" refresh; fi
 END
 
 stand_in crm_node <<'END'
+if [[ $1 == --list ]]; then
+    if [[ -n ${MISSED-} && $(grep -c crm_node "$HERE/changes") == 1 ]]; then echo '1 oak1 lost'; fi
+    exit
+fi
 cibadmin --delete-all --force --xpath "//nodes/node[@uname='$3'] | //node_state[@uname='$3']"
 "$HERE/bin/changed" crm_node
 END

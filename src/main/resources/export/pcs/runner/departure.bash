@@ -1,7 +1,7 @@
 ## Cluster nodes that leave. pcs destroys such a node, sends corosync.conf to the others, reloads Corosync, and
 ## deletes the node from the CIB. If the last step is missing, Pacemaker must fence the node after the next restart.
 
-readonly RELOAD_ATTEMPTS=30
+readonly REMOVAL_ATTEMPTS=30
 
 # vacate NODE...: shows what moves, and then moves it off the nodes. Stops first if anything could stay behind.
 # shellcheck disable=SC2034  # on_exit reads CHANGED
@@ -41,27 +41,37 @@ corosync_may_count() {
     grep -qxF "${@/#/--regexp=}" counted
 }
 
-# Corosync refuses a reload while its membership changes. With a quorum device, that can take 30 seconds.
-reload_corosync() {
+# retry COMMAND...: stops if the command still fails after a minute.
+retry() {
     local attempt
-    say 'Reloading Corosync.'
-    for ((attempt = 1; attempt < RELOAD_ATTEMPTS; attempt++)); do
-        if capture pcs cluster reload corosync; then return; fi
+    for ((attempt = 1; attempt < REMOVAL_ATTEMPTS; attempt++)); do
+        if capture "$@"; then return; fi
         sleep 2
     done
-    must pcs cluster reload corosync
+    must "$@"
+}
+
+# The controller can miss the request although crm_node succeeds. The next DC would then put the node back in the CIB.
+purge_node() {
+    crm_node --force --remove "$1" && crm_node --list >known-nodes || return
+    if cut -d' ' -f2 known-nodes | grep -xF -- "$1" >/dev/null; then
+        echo "Pacemaker still knows $1. Until 'crm_node --list' omits it, run: crm_node --force --remove ${1@Q}"
+        return 1
+    fi
 }
 
 # forget_cluster_nodes NODE...: does the last steps of pcs for nodes that corosync.conf no longer lists.
 forget_cluster_nodes() {
     local name
-    CHANGED="Not finished. corosync.conf no longer lists $*, but the CIB does, and the running Corosync may. \
+    CHANGED="Not finished. corosync.conf no longer lists $*, but Corosync and Pacemaker may still count it. \
 Keep the fence devices until you finish: $TO_FINISH."
     if corosync_may_count "$@"; then
         must pcs cluster sync
-        reload_corosync
+        # Corosync refuses a reload while its membership changes. With a quorum device, that can take 30 seconds.
+        say 'Reloading Corosync.'
+        retry pcs cluster reload corosync
     fi
-    for name in "$@"; do must crm_node --force --remove "$name"; done
+    for name in "$@"; do retry purge_node "$name"; done
     CHANGED="Stopped after the removal of $* was complete. For the remaining changes, $TO_FINISH."
     say "Removed from the CIB: $*"
 }

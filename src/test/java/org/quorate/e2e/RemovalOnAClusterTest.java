@@ -119,7 +119,8 @@ class RemovalOnAClusterTest {
     }
 
     private void assertRemoved(RealCluster cluster, String node) throws IOException {
-        assertThat(cluster.output("ash2", "cibadmin --query; corosync-cmapctl nodelist")).doesNotContain("\"" + node + "\"", "= " + node);
+        assertThat(cluster.output("ash2", "cibadmin --query; corosync-cmapctl nodelist; crm_node --list")).doesNotContain("\"" + node
+                + "\"", " " + node);
         Answer remaining = diff(cluster);
         assertThat(remaining.code()).as(remaining.err()).isZero();
     }
@@ -156,7 +157,6 @@ class RemovalOnAClusterTest {
             interruptAt(cluster, "crm_node", "build push");
             finish(cluster, "far");
 
-            // With lms, Corosync usually refuses the first reload of this removal.
             writeScriptWithout(cluster, "ash3");
             assertThat(apply(cluster, "corosync build push verify")).containsPattern("This interrupts .*ledger");
             assertRemoved(cluster, "ash3");

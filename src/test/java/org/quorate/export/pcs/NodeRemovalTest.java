@@ -190,14 +190,14 @@ class NodeRemovalTest {
     }
 
     @Test
-    void corosyncNamesWhatMovesAndRetriesTheReload() throws IOException {
+    void corosyncNamesWhatMovesAndRetriesWhatPcsHasLeftUndone() throws IOException {
         startWithout("oak1");
 
-        String output = succeed("BUSY=3 bash change.bash corosync");
+        String output = succeed("BUSY=3 MISSED=yes bash change.bash corosync");
 
         assertThat(output).containsPattern("Restart +ledger").containsPattern("This interrupts .*ledger, vm, web\\.");
         assertThat(folder.resolve("destroyed.xml")).content().containsPattern("<node name=\"oak1\"[^>]* resources_running=\"0\"");
-        assertThat(changes()).endsWith("reload", "crm_node");
+        assertThat(changes()).endsWith("reload", "crm_node", "crm_node");
     }
 
     @Test
@@ -207,7 +207,7 @@ class NodeRemovalTest {
         assertThat(run("FROZEN=yes bash change.bash corosync").error()).contains("vm is still active on oak1", "pcs node unstandby");
         assertThat(run("REFUSED=yes bash change.bash corosync").error()).contains("Still in corosync.conf: oak1");
         assertThat(changes()).containsOnly("standby");
-        assertThat(run("BUSY=99 bash change.bash corosync").error()).contains("corosync.conf no longer lists oak1, but the CIB does");
+        assertThat(run("BUSY=99 bash change.bash corosync").error()).contains("corosync.conf no longer lists oak1, but Corosync");
     }
 
     @Test
