@@ -75,6 +75,15 @@ require_finished_functions() {
     done
 }
 
+require_enabled_again() {
+    local name
+    for name in "${PAUSED[@]}"; do
+        if capture helper inactive state.xml "$name"; then
+            stop "$name does not run. If it is still disabled, run: pcs resource enable ${name@Q} --wait"
+        fi
+    done
+}
+
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 verify_change() {
     local status=0
@@ -89,6 +98,7 @@ verify_change() {
     require_new_nodes_answer
     (report_status "$RECORD.xml") || status=1
     require_finished_functions
+    require_enabled_again
     must helper finished before.xml state.xml "$RECORD.restarts" "${REMOVED_NODES[@]}"
     exit "$status"
 }

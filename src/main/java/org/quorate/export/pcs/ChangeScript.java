@@ -61,6 +61,7 @@ public final class ChangeScript {
     private final RemovedNodes removedNodes;
     /// the keys of the settings that the runner does not write back
     private final List<String> withheld;
+    private final List<String> paused;
     private final ExportOptions options;
     private final ManualSteps manualSteps;
     private final PcsVersion version;
@@ -109,6 +110,7 @@ public final class ChangeScript {
         RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
         manualSteps = new ManualSteps(before, deployed, corosync, () -> !parts.isEmpty(), remotes.all());
         withheld = withheld(withoutKept, remotes);
+        paused = remotes.pausedResources();
     }
 
     private static boolean isAmong(List<OperatorSetting> settings, OperatorSetting setting) {
@@ -279,6 +281,7 @@ public final class ChangeScript {
         runner.array("HIDDEN", secretParameters.stream());
         runner.array("RENAMED", renames.words().stream());
         runner.array("REMOVED_NODES", removedNodes.names().stream());
+        runner.array("PAUSED", paused.stream());
         runner.array("ENDED", withheld.stream());
         runner.ownWriters(ownWriters);
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))

@@ -95,6 +95,16 @@ final class RemoteNodeSteps {
                 .map(each -> each.old().resource()).toList();
     }
 
+    /// Those of them that a step enables again after the push.
+    List<String> pausedResources() {
+        return continuing.stream().filter(each -> !each.old().port().equals(each.now().port()) && isEnabledAgain(each.old(), each.now()))
+                .map(each -> each.now().resource()).toList();
+    }
+
+    private static boolean isEnabledAgain(Daemon old, Daemon now) {
+        return old.isEnabled() && now.isEnabled() && old.resource().equals(now.resource());
+    }
+
     /// The VMs whose guest node the runner disconnects before the push, because another connection takes over the daemon.
     List<String> releasedVms() {
         return continuing.stream()
@@ -172,7 +182,7 @@ final class RemoteNodeSteps {
         if (!old.isGuest()) {
             steps.add(ManualStep.before("On %s, restart pacemaker_remote.".formatted(daemon.node())));
         }
-        if (old.isEnabled() && daemon.isEnabled() && old.resource().equals(daemon.resource())) {
+        if (isEnabledAgain(old, daemon)) {
             steps.add(ManualStep.after(
                     "Connect %s again: pcs resource enable %s --wait".formatted(daemon.node(), ShellQuoting.word(daemon.resource()))));
         }

@@ -76,6 +76,15 @@ class ChangeVerificationTest {
     }
 
     @Test
+    void verifyFailsUntilANodeWithANewPortIsEnabledAgain() throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("127.0.0.2"), withRemote("127.0.0.2").param("far", "port", "3122"));
+        run(cluster, 0, "started; settle; live resource disable far; settle; " + BUILD_AND_PUSH);
+
+        assertThat(run(cluster, 1, VERIFY).error()).contains("pcs resource enable 'far'");
+        run(cluster, 0, "live resource enable far; settle; " + VERIFY);
+    }
+
+    @Test
     void otherPostponedActionsAreOnlyListed() throws IOException {
         ClusterOnAFile cluster = changing(cluster().param("web", "state", "/run/web"));
         run(cluster, 0, "started; live resource unmanage web; " + BUILD_AND_PUSH);

@@ -143,7 +143,7 @@ class RemoteNodeLifeTest {
         Design unmanaged = cluster().fence("spare", "fence_ipmilan", "node1").meta("spare", setting, value).design();
 
         assertThat(ChangeScriptTest.ownPart(unmanaged, cluster().design()))
-                .contains("first run: crm_resource --resource spare --meta --delete-parameter " + setting);
+                .contains("after the removal: crm_resource --resource spare --meta --delete-parameter " + setting);
     }
 
     private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
