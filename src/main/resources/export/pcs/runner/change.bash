@@ -38,6 +38,7 @@ build_change() {
         say "Build without a file, or from what 'pcs cluster cib' prints on the running cluster."
     fi
     find_watched
+    warn_of_present_nodes
     cp before.xml new.xml build.log "$START_DIR"
     { build_checksum && cat approved; } >"$START_DIR/built"
     say 'new.xml is ready; the cluster is unchanged.'

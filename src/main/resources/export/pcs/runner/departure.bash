@@ -51,12 +51,30 @@ retry() {
     must "$@"
 }
 
-# The controller can miss the request although crm_node succeeds. The next DC would then put the node back in the CIB.
-purge_node() {
-    crm_node --force --remove "$1" && crm_node --list >known-nodes || return
+# The controller can miss a removal although crm_node succeeds. The next DC would then put the node back in the CIB.
+is_forgotten() {
+    crm_node --list >known-nodes || return
     if cut -d' ' -f2 known-nodes | grep -xF -- "$1" >/dev/null; then
         echo "Pacemaker still knows $1. Until 'crm_node --list' omits it, run: crm_node --force --remove ${1@Q}"
         return 1
+    fi
+}
+
+purge_node() {
+    crm_node --force --remove "$1" && is_forgotten "$1"
+}
+
+# confirm_removal NODE...: follows "pcs cluster node remove" in a running cluster.
+confirm_removal() {
+    local name
+    for name in "$@"; do capture is_forgotten "$name" || retry purge_node "$name"; done
+}
+
+# Precedes a push that may remove the fence devices of cluster nodes.
+warn_of_present_nodes() {
+    if is_live && ! capture helper unlisted present.conf "${REMOVED_NODES[@]}"; then
+        say "Warning: corosync.conf still lists a node that this change removes, so the push can leave it unfenced." >&2
+        say "Finish the earlier numbered steps, and run build again." >&2
     fi
 }
 

@@ -86,7 +86,7 @@ require_enabled_again() {
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 verify_change() {
-    local status=0
+    local status=0 name
     CHANGED='The change is not verified. verify itself changes nothing.'
     if [[ ! -e $RECORD.xml ]]; then say 'The status before the change is unknown, so everything must run now.'; fi
     wait_for_complete_configuration
@@ -100,5 +100,6 @@ verify_change() {
     require_finished_functions
     require_enabled_again
     must helper finished before.xml state.xml "$RECORD.restarts" "${REMOVED_NODES[@]}"
+    for name in "${REMOVED_NODES[@]}"; do must is_forgotten "$name"; done
     exit "$status"
 }

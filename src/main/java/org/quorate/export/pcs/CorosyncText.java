@@ -21,10 +21,11 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
     void write() {
         if (!change.commandsOf(LIVE).isEmpty()) {
             begin(LIVE);
-            vacate(LIVE);
+            forLeavingNodes("vacate", LIVE);
             ifStopped("Not finished. The commands before the last one have taken effect, and the last one may have in part. "
                     + "To finish, create the script again from the cluster's files.");
             text.inside(List.of(commandsOf(LIVE)));
+            forLeavingNodes("confirm_removal", LIVE);
             text.line("}");
         }
         if (!change.commandsOf(STOPPED).isEmpty()) {
@@ -75,11 +76,11 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
         }
     }
 
-    /// Moves the resources off the nodes that a function removes. Otherwise they could later run twice.
-    private void vacate(String function) {
+    /// Calls the runner with the nodes that a function removes, if there are any.
+    private void forLeavingNodes(String call, String function) {
         List<String> nodes = change.commandsOf(function).stream().flatMap(command -> leaving(command).stream()).toList();
         if (!nodes.isEmpty()) {
-            text.inside(List.of("vacate " + ShellQuoting.words(nodes)));
+            text.inside(List.of(call + " " + ShellQuoting.words(nodes)));
         }
     }
 
@@ -93,7 +94,7 @@ record CorosyncText(CorosyncChange change, ScriptText text, Spelling spelling) {
 
     /// Runs the commands of a function in a stopped cluster.
     void whileStopped(String function) {
-        vacate(function);
+        forLeavingNodes("vacate", function);
         text.inside(List.of("forget_departed_before_outage"));
         String endMaintenance = "pcs property set maintenance-mode=";
         String restart = "Not finished. To start the cluster again, run:  " + change.start().allNodes();

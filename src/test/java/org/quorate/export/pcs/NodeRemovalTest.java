@@ -201,6 +201,17 @@ class NodeRemovalTest {
     }
 
     @Test
+    void aRemovalThatTheControllerHasMissedIsRepeated() throws IOException {
+        startWithout("oak1");
+        assertThat(run("bash change.bash build").error()).contains("corosync.conf still lists a node that this change removes");
+
+        succeed("MISSED=yes change");
+
+        assertThat(changes()).containsSubsequence("reload", "crm_node", "crm_node", "cib-push");
+        assertThat(run("echo crm_node >changes; MISSED=yes bash change.bash verify").error()).contains("Pacemaker still knows oak1");
+    }
+
+    @Test
     void aRemovalThatFailsSaysWhatItLeaves() throws IOException {
         startWithout("oak1");
 
