@@ -351,7 +351,7 @@ class ReportTextTest {
                 found.topology()
                         .withElements(found.topology().elements().with(node.withAddresses(List.of("192.0.2.12", "198.51.100.99")))));
         assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
-                .contains("Add the address 198.51.100.99 to node2", "Start the cluster again",
+                .contains("Add the address 198.51.100.99 to node2", "Maintenance mode keeps the resources running, unmonitored",
                         "you must stop the whole cluster",
                         "--allow-unsafe")
                 .doesNotContain("address 192.0.2.12");

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;
 import org.quorate.export.change.HardwareChange.Altered;
 import org.quorate.export.change.HardwareChange.Recabled;
 import org.quorate.export.change.HardwareChange.Removed;
+import org.quorate.export.change.HardwareChange.Repowered;
 import org.quorate.export.change.HardwareChange.Unconfirmed;
 import org.quorate.export.change.HardwareChanges;
 import org.quorate.export.change.HardwareMatch;
@@ -20,6 +22,7 @@ import org.quorate.export.pcs.HardwareTask.Outage;
 import org.quorate.export.pcs.HardwareTask.Stage;
 import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.model.Element;
+import org.quorate.model.Host;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Term;
@@ -90,6 +93,21 @@ public final class HardwareSteps {
         }
         match.links().forEach(link -> steps.addAll(relinking(link)));
         return steps;
+    }
+
+    /// A PDU device keeps its outlets until the push, whatever is plugged into them.
+    List<ManualStep> outdatedOutlets() {
+        List<String> devices = new ArrayList<>();
+        for (HardwareChange change : changes) {
+            if (change instanceof Repowered cord && cord.now().isPresent() && earlier(cord.object()).orElse(null) instanceof Host host) {
+                before.nodes().on(host.id()).ifPresent(node -> before.fencing().devices().stream()
+                        .filter(device -> device.agent() == FenceAgent.OUTLET && device.targets().contains(node.name()))
+                        .forEach(device -> devices.add(device.name())));
+            }
+        }
+        String text = "Do the remaining steps without a pause. Until the push, fencing by %s switches only the old outlets, "
+                + "and can report success while the host keeps running.";
+        return devices.isEmpty() ? List.of() : List.of(ManualStep.before(text.formatted(Ranges.all(devices.stream().distinct().toList()))));
     }
 
     private ManualStep step(List<Work> alike) {

@@ -41,7 +41,7 @@ final class ManualSteps {
         hardware.report(addresses);
         List<ManualStep> ofFenceAddresses = FenceAddressSteps.between(this.before, this.after, match);
         // Each group needs those before it, so removals take the opposite order.
-        List<List<ManualStep>> groups = List.of(hardware.all(), addresses.all(),
+        List<List<ManualStep>> groups = List.of(hardware.all(), hardware.outdatedOutlets(), addresses.all(),
                 new HostPreparation(before.topology(), after.topology(), corosync).steps(), sbdPreparation(),
                 ManagingSteps.of(before, after, leavingNodes()), ofRemoteNodes);
 

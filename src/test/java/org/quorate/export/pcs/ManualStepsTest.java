@@ -50,6 +50,15 @@ class ManualStepsTest {
     private static final String WITH_SBD = DESIGN + "  sbd: {disks: [/dev/sdx]}\n";
 
     @Test
+    void aNewCordIsBeyondTheReachOfPduFencingUntilThePush() throws UnusableFileException {
+        String device = "    - {primitive: apc, agent: 'stonith:fence_apc', parameters: {ip: 10.0.9.1, pcmk_host_map: 'n1:1'}}\n";
+        String withCord = DESIGN.replace("[{source: pdu-a}]", "[{source: pdu-a}, {source: pdu-b}]");
+
+        assertThat(steps(DESIGN + device, withCord + device)).last().asString().contains("fencing by apc switches only the old outlets");
+        assertThat(steps(DESIGN, withCord)).hasSize(1);
+    }
+
+    @Test
     void whatOnlyDescribesExistingHardwareIsNoStep() throws UnusableFileException {
         String withoutHardware = CLUSTER.replaceAll(" machine: \\w+,", "");
         String inNewRack =
