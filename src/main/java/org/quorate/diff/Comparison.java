@@ -48,7 +48,7 @@ public final class Comparison {
 
     private Comparison(Design earlier, Design later, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
             KnownFacts known) {
-        scripted = new ScriptedChange(earlier, later, kept, checker::described);
+        scripted = new ScriptedChange(earlier, later, kept, status, checker::described);
         before = scripted.before();
         after = scripted.after();
         // the earlier design decides, so that both sides begin in the same state
@@ -183,12 +183,22 @@ public final class Comparison {
 
     /// Says which services the change script interrupts; empty if it interrupts none.
     public List<String> interruptions() {
-        return Stream.concat(pendingFencing().stream(), Interruptions.sentences(moves(), before.topology(), hazards()).stream()).toList();
+        return Stream.concat(cautions().stream(), Interruptions.sentences(moves(), before.topology(), hazards()).stream()).toList();
     }
 
-    /// Says which nodes wait for fencing in the status, and what the change does to them.
-    public List<String> pendingFencing() {
-        return judged().map(both -> Interruptions.pendingFencing(both.old().facts(), both.now().facts())).orElse(List.of());
+    /// Names the nodes that wait for fencing, the services that stay stopped, and the settings of operators that the design brings back.
+    public List<String> cautions() {
+        List<String> sentences = new ArrayList<>();
+        judged().ifPresent(both -> {
+            sentences.addAll(Interruptions.pendingFencing(both.old().facts(), both.now().facts()));
+            Interruptions.lostServices(moves(), both.now().facts()).ifPresent(sentences::add);
+        });
+        if (status.isPresent()) {
+            OperatorSettings.missingIn(before, after).stream().filter(OperatorSetting::canBeKept).forEach(setting -> sentences.add(
+                    "The design has a setting of operators that the cluster lacks, and the script applies it: %s."
+                            .formatted(setting.description())));
+        }
+        return sentences;
     }
 
     /// What is true of one of them only, the worst first, gains last.

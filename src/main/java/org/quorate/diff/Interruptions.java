@@ -86,6 +86,24 @@ public final class Interruptions {
         return sentences;
     }
 
+    /// Names the services that the change stops for good, although the later design wants them to run. Clones are not considered.
+    static Optional<String> lostServices(List<ResourceMove> moves, Facts after) {
+        List<String> lost = new ArrayList<>();
+        for (ResourceMove move : among(moves, after.topology())) {
+            String name = move.resource();
+            boolean isOnlyStopped = moves.stream().allMatch(other -> other.kind() == ResourceMove.Kind.STOP || !other.resource().equals(
+                    name));
+            boolean isWanted = after.resources().find(name)
+                    .filter(resource -> !after.resources().isDisabled(resource, after.topology().cluster().resourceDefaults())).isPresent();
+            if (isOnlyStopped && isWanted && after.resources().cloneOf(name).isEmpty()) {
+                lost.add(name);
+            }
+        }
+        return lost.isEmpty() ? Optional.empty()
+                : Optional.of("After the change, no node can run %s. Check bans, standby and maintenance."
+                        .formatted(Names.listed(lost, lost.size())));
+    }
+
     private static Optional<String> outlook(FoundState found, String node) {
         List<String> waiting = found.onUncleanNodes().entrySet().stream().filter(each -> each.getValue().contains(node))
                 .map(Map.Entry::getKey).toList();

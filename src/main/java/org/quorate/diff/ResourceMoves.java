@@ -70,10 +70,10 @@ final class ResourceMoves {
         Optional<ClusterState> disabled = ChangeScript.beforeThePush(stages.held(), after.topology())
                 .map(topology -> given(started, SchedulingProblem.of(Facts.of(topology)), down));
         Optional<Startup> cleared = disabled.map(state -> settled(state, isReported));
-        Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
+        Map<String, Places> meanwhile = cleared.or(() -> draining.map(_ -> drained)).map(rest -> places(rest.state())).orElse(from);
         SchedulingProblem last = FreshStart.unblocked(after).problem();
         Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
-        ClusterState given = given(cleared.orElse(started), early.orElse(last), down);
+        ClusterState given = given(cleared.orElse(started), early.orElse(last), down).with(joinedNodes());
         Set<String> changed = restarted(given);
         ClusterState pushed = given.restarting(changed);
         Map<String, String> restarts = restarts(pushed, changed);
@@ -104,6 +104,18 @@ final class ResourceMoves {
             }
         }
         return leaving.isEmpty() ? Optional.empty() : Optional.of(state.with(leaving));
+    }
+
+    /// New cluster nodes join before the push.
+    private Map<String, UnaryOperator<NodeState>> joinedNodes() {
+        ClusterState fresh = ClusterState.fresh(FreshStart.unblocked(after).problem());
+        Map<String, UnaryOperator<NodeState>> joined = new HashMap<>();
+        for (Node node : after.nodes().clusterNodes()) {
+            if (before.nodes().find(node.name()).isEmpty()) {
+                joined.put(node.name(), _ -> fresh.node(node.name()));
+            }
+        }
+        return joined;
     }
 
     /// A resource that migrates live takes its new parameters along, without a restart.
@@ -257,7 +269,11 @@ final class ResourceMoves {
         if (from.nodes.size() == 1 && to.nodes.size() == 1 && !started.isEmpty()) {
             // The connection of a guest node follows its VM.
             Kind kind = migrating.get().contains(guestVm(after, name).orElse(name)) ? Kind.MIGRATE : Kind.MOVE;
-            return List.of(new ResourceMove(name, kind, stopped, started, Optional.empty()));
+            List<String> halfway = List.copyOf(meanwhile.nodes);
+            boolean movesTwice = halfway.size() == 1 && !halfway.equals(stopped) && !halfway.equals(started);
+            return !movesTwice ? List.of(new ResourceMove(name, kind, stopped, started, Optional.empty()))
+                    : List.of(new ResourceMove(name, kind, stopped, halfway, Optional.empty()),
+                            new ResourceMove(name, kind, halfway, started, Optional.empty()));
         }
         List<ResourceMove> moves = new ArrayList<>();
         if (!started.isEmpty()) {

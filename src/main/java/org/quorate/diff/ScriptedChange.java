@@ -1,11 +1,13 @@
 package org.quorate.diff;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.InitialDefaults;
@@ -25,17 +27,21 @@ public final class ScriptedChange {
     private final Design before;
     private final Design after;
     private final List<OperatorSetting> kept;
+    private final Optional<Observed> status;
     private final UnaryOperator<Design> described;
     private final Design deployed;
     private final List<ObjectChange> changes;
     private final Lazy<List<ObjectChange>> applied = new Lazy<>(this::withoutKeptSettings);
 
     /// @param kept      the settings of operators that the script leaves in the cluster
+    /// @param status    of the cluster that has the earlier design
     /// @param described adds the user's own agents to a design
-    public ScriptedChange(Design earlier, Design later, List<OperatorSetting> kept, UnaryOperator<Design> described) {
+    public ScriptedChange(Design earlier, Design later, List<OperatorSetting> kept, Optional<Observed> status, UnaryOperator<
+            Design> described) {
         before = SbdValues.withTieBreakerOf(later, earlier);
         after = SbdValues.withTieBreakerOf(earlier, later);
         this.kept = kept;
+        this.status = status;
         this.described = described;
         Design withState = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
@@ -77,18 +83,18 @@ public final class ScriptedChange {
     }
 
     ExportResult script(Design earlier, Design later, ExportOptions options) {
-        return ChangeScript.of(described.apply(earlier), described.apply(later), changes, kept, options);
+        return ChangeScript.of(described.apply(earlier), described.apply(later), changes, kept, status, options);
     }
 
     /// Returns the work that the script leaves to the administrator, in order.
     public List<ManualStep> manualSteps() {
         return applied().isEmpty() ? List.of()
-                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied());
+                : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
     }
 
     /// The same in words, with the functions of the script between them.
     List<String> steps() {
         return applied().isEmpty() ? List.of()
-                : ChangeScript.steps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied());
+                : ChangeScript.steps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
     }
 }

@@ -15,10 +15,13 @@ vacate() {
     cp before.xml new.xml
     run_pcs node standby "${nodes[@]}"
     predict_effects
+    # These nodes never return.
+    sed -i '/ later$/d; /^    later: /d' effects
     capture helper interrupted before.xml effects || true
     say "Putting ${nodes[*]} into standby."
     if [[ -s effects ]]; then say "$(cat effects output)"; fi
     CHANGED="Not finished. corosync.conf is unchanged. To end the standby, run: pcs node unstandby ${nodes[*]@Q}"
+    cat effects >>"$RECORD.plan"
     live_pcs node standby "${nodes[@]}"
     wait_until_stable "the resources have left ${nodes[*]}."
     must helper empty-nodes state.xml "${nodes[@]}"

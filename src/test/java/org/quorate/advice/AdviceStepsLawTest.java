@@ -64,7 +64,8 @@ class AdviceStepsLawTest {
         Design cured = plan.advice().isEmpty() ? design : plan.advice().getLast().after().design();
         Design applied = plan.withOpenWork(cured);
         List<String> printed = compare(design, cured).script().leftOut().stream().map(step -> step.message().split(": ", 2)[1]).toList();
-        List<String> ofStops = new ScriptedChange(design, cured, List.of(), UnaryOperator.identity()).manualSteps().stream()
+        List<String> ofStops = new ScriptedChange(design, cured, List.of(), Optional.empty(), UnaryOperator.identity()).manualSteps()
+                .stream()
                 .filter(ManualStep::isOfStop).map(ManualStep::text).toList();
 
         assertThat(compare(design, applied).manualSteps()).as(name).filteredOn(printed::contains).isEqualTo(printed);

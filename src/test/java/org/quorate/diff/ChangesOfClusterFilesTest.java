@@ -30,6 +30,36 @@ class ChangesOfClusterFilesTest {
         assertThat(script.out()).contains(sentences);
     }
 
+    private String copyOfFiles(String from, String to) throws IOException {
+        Path files = Files.createTempDirectory(folder, "files");
+        Files.copy(Path.of(CASES + "rename/files/corosync.conf"), files.resolve("corosync.conf"));
+        Files.writeString(files.resolve("cib.xml"), Files.readString(Path.of(CASES + "rename/files/cib.xml")).replaceFirst(from, to));
+        return files.toString();
+    }
+
+    @Test
+    void aSettingThatTheDesignBringsBackIsNamedWithTheServiceThatItStops() throws IOException {
+        String banned = copyOfFiles("</constraints>",
+                "<rsc_location id=\"cli-ban-ledger-on-hut\" rsc=\"ledger\" node=\"hut\" score=\"-INFINITY\"/></constraints>");
+        String design = folder.resolve("imported.yaml").toString();
+        Answer.to("import", banned, "-o", design);
+
+        assertThat(Answer.to("diff", CASES + "rename/files", design, "--format", "pcs").out())
+                .contains("WARNING: After the change, no node can run ledger").containsPattern("the script applies it: .*ledger");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"oak, true", "fir, false"})
+    void anUnmanagedResourceIsAStepOnlyIfItsNodeLeaves(String leaving, boolean isStep) throws IOException {
+        String files = copyOfFiles("<primitive id=\"ledger\"[^>]*>",
+                "$0<meta_attributes id=\"a\"><nvpair id=\"b\" name=\"is-managed\" value=\"false\"/></meta_attributes>");
+        Path design = folder.resolve("imported.yaml");
+        Answer.to("import", files, "-o", design.toString());
+        Files.writeString(design, Files.readString(design).replaceAll(".*\\bnode: " + leaving + ".*\n", ""));
+
+        assertThat(Answer.to("diff", files, design.toString()).out().contains("Let Pacemaker manage ledger")).isEqualTo(isStep);
+    }
+
     /// Either the id or the address identifies the guest node.
     @ParameterizedTest
     @CsvSource({"'id: resource.vm-hut', ''", "10.1.0.51, 10.1.0.52"})

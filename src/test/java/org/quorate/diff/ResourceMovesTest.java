@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +43,24 @@ class ResourceMovesTest {
 
     private static List<ResourceMove> moves(Design before, Design after) {
         return new ResourceMoves(Facts.of(before.topology()), Facts.of(after.topology())).all();
+    }
+
+    @Test
+    void aServiceMovesToANewClusterNodeThatItPrefers() {
+        Designs cluster = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("web");
+        Design before = cluster.design();
+
+        assertThat(moves(before, cluster.node("node3").location("web", "node3", "INFINITY").design())).singleElement()
+                .satisfies(move -> assertThat(move.places()).endsWith("-> node3"));
+    }
+
+    @Test
+    void aServiceWaitsOnAnotherNodeWhileItsRemoteNodeIsReplaced() {
+        Function<String, Design> preferring = remote -> Designs.cluster().nodes(1).property("stonith-enabled", "false").remote(remote)
+                .resource("web").location("web", remote, "100").design();
+
+        assertThat(moves(preferring.apply("far"), preferring.apply("near"))).filteredOn(move -> move.resource().equals("web"))
+                .map(ResourceMove::places).containsExactly("far -> node1", "node1 -> near");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,7 @@ class MembershipChangesTest {
 
     /// Does the numbered steps. A manual one is an edit of the cluster's name, or ends with its command.
     private static void follow(RealCluster cluster, Design before, Design after) {
-        for (String step : ChangeScript.steps(before, after, Differences.between(before, after))) {
+        for (String step : ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty())) {
             if (step.startsWith("Run the change script: ")) {
                 Stream.of(step.replaceAll(".*: |\\.", "").split(", ")).forEach(function -> apply(cluster, before, after, function));
             } else if (step.contains("cluster_name")) {

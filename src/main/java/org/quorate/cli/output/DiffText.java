@@ -42,7 +42,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else {
             verdict();
         }
-        comparison.pendingFencing().forEach(sentence -> out.line(Style.WARNING, sentence));
+        comparison.cautions().forEach(sentence -> out.line(Style.WARNING, sentence));
         comparison.incompleteness().ifPresent(sentence -> out.line(Style.WARNING, sentence));
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         heading("Risks during the change", comparison.hazards());
@@ -79,7 +79,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else if (addsErrors()) {
             out.line(Style.BAD, "This change adds errors: " + counts);
         } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || comparison.interrupted() > 0
-                || !comparison.errors().isEmpty() || !comparison.pendingFencing().isEmpty()) {
+                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty()) {
             out.line(Style.WARNING, "Review before applying: " + counts);
         } else {
             out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);

@@ -3,6 +3,7 @@ package org.quorate.diff.instructions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,7 +34,8 @@ public final class Instructions {
     public static Instructions complete(CheckedDesign before, CheckedDesign after) {
         Map<String, String> agents = before.facts().topology().ownAgents();
         UnaryOperator<Design> described = design -> design.withTopology(design.topology().withOwnAgents(agents));
-        return between(before, after, new ScriptedChange(before.design(), after.design(), List.of(), described).manualSteps());
+        return between(before, after, new ScriptedChange(before.design(), after.design(), List.of(), Optional.empty(), described)
+                .manualSteps());
     }
 
     private static Instructions between(CheckedDesign before, CheckedDesign after, List<ManualStep> steps) {

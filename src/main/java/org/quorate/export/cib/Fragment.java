@@ -12,11 +12,6 @@ import org.quorate.model.Design;
 /// Surrounds a part of a CIB with comments: what must be in place, and the command that applies it.
 final class Fragment {
 
-    /// Runs a merge unless the XPath in a conflict line of the file finds something. It prints only ids, so no secret.
-    private static final String UNLESS_CONFLICT = """
-            ids=$(sed -n 's/.* Conflict[:] \\(.*\\) ..>.*/\\1/p' THIS-FILE | xargs -d '\\n' -n 1 cibadmin -Q -A 2>/dev/null \
-            | grep -o ' id="[^"]*"' || :); if [ -z "$ids" ]; then %s; else echo "Not applied. Conflicts with:$ids" >&2; false; fi""";
-
     private Fragment() {
     }
 
@@ -39,9 +34,17 @@ final class Fragment {
             lines.add("cibadmin alone would duplicate a value that has another id, and put a new member at the end of its group.");
             lines.add("So the command stops at each of these conflicts. Then use the change script of 'quorate diff CIB DESIGN'.");
             conflicts.forEach(path -> lines.add("  Conflict: //" + path.replaceAll("\\p{Cntrl}", "?")));
-            lines.add(UNLESS_CONFLICT.formatted(merge));
+            lines.add(unlessConflict(merge));
         }
         return lines;
+    }
+
+    /// Runs a merge unless the XPath in a conflict line of the file finds something. It prints only ids, so no secret.
+    private static String unlessConflict(String merge) {
+        return """
+                ids=$(sed -n 's/.* Conflict[:] \\(.*\\) ..>.*/\\1/p' THIS-FILE | xargs -d '\\n' -n 1 cibadmin -Q -A 2>/dev/null \
+                | grep -o ' id="[^"]*"' || :); if [ -z "$ids" ]; then %s; else echo "Not applied. Conflicts with:$ids" >&2; false; fi"""
+                .formatted(merge);
     }
 
     private static List<String> comments(List<String> lines) {

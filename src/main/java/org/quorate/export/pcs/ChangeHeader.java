@@ -45,7 +45,7 @@ record ChangeHeader(ScriptText text, CorosyncChange corosync, List<String> secre
 
     private String purpose(String function) {
         String stopping = corosync.keepsResourcesRunning() ? "stops the cluster in maintenance mode"
-                : "stops the cluster and its resources";
+                : "stops the cluster and its managed resources";
         String starting = corosync.leavesClusterStopped() ? "leaves it stopped" : "starts it again";
         return switch (function) {
             case CorosyncChange.LIVE -> "changes corosync.conf while the cluster runs";

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AttributeWriterTable;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.export.ExportOptions;
@@ -66,6 +67,8 @@ public final class ChangeScript {
     private final ManualSteps manualSteps;
     private final PcsVersion version;
     private final PcsPlan whole;
+    /// in words, with its present name
+    private final String cluster;
     private final List<Part> parts;
     private final AttributeStages stages;
     private final List<String> ownWriters;
@@ -78,7 +81,7 @@ public final class ChangeScript {
     private final RunnerCall runner;
 
     private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
-            ExportOptions options) {
+            Optional<Observed> status, ExportOptions options) {
         this.after = after;
         this.kept = kept;
         Design withoutKept = OperatorSettings.hide(kept, before);
@@ -93,6 +96,7 @@ public final class ChangeScript {
         Side old = side(withoutKept);
         Side now = side(after);
         whole = now.plan();
+        cluster = (before.topology().cluster().name().isBlank() ? whole : old.plan()).cluster();
         corosync = new CorosyncChange(before, after, version);
         Map<String, List<String>> joining = corosync.joining();
         Side meanwhile = joining.isEmpty() ? old : side(JoiningNodesDesign.meanwhile(withoutKept, after, joining.keySet()));
@@ -108,7 +112,7 @@ public final class ChangeScript {
         join = joining.isEmpty() ? Optional.empty()
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
         RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
-        manualSteps = new ManualSteps(before, deployed, corosync, () -> !parts.isEmpty(), remotes.all());
+        manualSteps = new ManualSteps(before, deployed, status, corosync, () -> !parts.isEmpty(), remotes.all());
         withheld = withheld(withoutKept, remotes);
         paused = remotes.pausedResources();
     }
@@ -142,33 +146,33 @@ public final class ChangeScript {
     /// @param changes what differs between the two
     /// @throws IllegalArgumentException if pcs has no such target
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
-        return of(before, after, changes, List.of(), options);
+        return of(before, after, changes, List.of(), Optional.empty(), options);
     }
 
     /// @param kept the settings of operators in `before` that the script leaves to the runner
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
-            ExportOptions options) {
+            Optional<Observed> status, ExportOptions options) {
         return new ChangeScript(InitialDefaults.sharedWith(after, before), InitialDefaults.sharedWith(before, after), changes, kept,
-                options).render();
+                status, options).render();
     }
 
     /// Returns what [#of] leaves out with the default options.
-    public static List<ManualStep> manualSteps(Design before, Design after, List<ObjectChange> changes) {
-        return procedure(before, after, changes).manual();
+    public static List<ManualStep> manualSteps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
+        return procedure(before, after, changes, status).manual();
     }
 
     /// Returns the numbered steps of the header; none if the script does everything.
-    public static List<String> steps(Design before, Design after, List<ObjectChange> changes) {
-        List<ChangeStep> steps = procedure(before, after, changes).all();
+    public static List<String> steps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
+        List<ChangeStep> steps = procedure(before, after, changes, status).all();
         return steps.stream().anyMatch(step -> step.manual().isPresent()) ? steps.stream().map(ChangeStep::text).toList() : List.of();
     }
 
     /// The commands for the CIB take longest, and only changes of other elements, such as node entries, can lack them.
-    private static ManualSteps procedure(Design before, Design after, List<ObjectChange> changes) {
+    private static ManualSteps procedure(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
         List<ObjectChange> ofCib = changes.stream().filter(change -> change.part() == ObjectChange.Part.CIB).toList();
         BooleanSupplier pushes = () -> ofCib.stream().anyMatch(change -> change.key().type() != ObjectKey.Type.OTHER)
-                || !ofCib.isEmpty() && !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty();
-        return new ManualSteps(before, after, CorosyncChange.of(before, after), pushes,
+                || !ofCib.isEmpty() && !new ChangeScript(before, after, changes, List.of(), status, ExportOptions.DEFAULT).parts.isEmpty();
+        return new ManualSteps(before, after, status, CorosyncChange.of(before, after), pushes,
                 remoteNodeSteps(before, after, Optional.empty()).all());
     }
 
@@ -260,7 +264,7 @@ public final class ChangeScript {
     /// What prevents harm comes before the first command.
     private void head() {
         ChangeHeader header = new ChangeHeader(text, corosync, secrets.names());
-        header.writeTitle(after.info(), "Changes the " + whole.cluster() + " with pcs " + version.number() + ".", options, unknownImpact);
+        header.writeTitle(after.info(), "Changes the %s with pcs %s.".formatted(cluster, version.number()), options, unknownImpact);
         header.writeSteps(manualSteps.all());
         header.writeSettings(ended, kept);
         text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));

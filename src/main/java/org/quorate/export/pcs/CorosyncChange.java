@@ -92,7 +92,8 @@ public final class CorosyncChange {
 
     public List<Outage> outages() {
         return stops.stream().map(stop -> new Outage(stop.reasons(), stop.function().isPresent() && keepsResourcesRunning()
-                ? "Maintenance mode keeps the resources running, unmonitored." : "All resources stop.")).toList();
+                ? "Maintenance mode keeps the resources running, unmonitored."
+                : "All resources stop, unless they are unmanaged or in maintenance.")).toList();
     }
 
     /// Returns the risks that a stop has apart from the interruption, a sentence or two each.

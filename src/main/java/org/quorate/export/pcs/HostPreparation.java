@@ -10,6 +10,7 @@ import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
+import org.quorate.text.Ranges;
 
 /// Lists the software, passwords and keys that hosts need before corosync.conf changes.
 record HostPreparation(Topology before, Topology after, CorosyncChange change) {
@@ -20,7 +21,7 @@ record HostPreparation(Topology before, Topology after, CorosyncChange change) {
         if (!hosts.isEmpty()) {
             steps.add(ManualStep.before(
                     "On %s, install pacemaker, corosync, pcs%s and the agents. Start pcsd, and open the cluster's ports."
-                            .formatted(String.join(", ", hosts), change.device().isPresent() ? ", corosync-qdevice" : "")));
+                            .formatted(Ranges.all(hosts), change.device().isPresent() ? ", corosync-qdevice" : "")));
             steps.add(ManualStep.before(FormingText.DEFAULT_CLUSTER_NOTICE));
         }
         Optional<String> qnetd = change.device().flatMap(QuorumDevice::host);
@@ -35,7 +36,7 @@ record HostPreparation(Topology before, Topology after, CorosyncChange change) {
         if (change.hasNewQnetdHost() || !hosts.isEmpty()) {
             qnetd.ifPresent(hosts::add);
             steps.add(ManualStep.before("On %s, set the password of hacluster. The script reads it from HACLUSTER_PASSWORD, or asks for it."
-                    .formatted(String.join(", ", hosts))));
+                    .formatted(Ranges.all(hosts))));
         }
         // A function of the script would log in by itself.
         if (change.deviceAfterRename().isPresent() && change.stops().getFirst().function().isEmpty()) {

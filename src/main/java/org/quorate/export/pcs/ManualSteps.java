@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Observed;
 import org.quorate.export.DeploymentStages;
 import org.quorate.export.change.HardwareMatch;
 import org.quorate.export.pcs.ClusterStop.Position;
@@ -31,7 +32,8 @@ final class ManualSteps {
     private final List<ChangeStep> steps = new ArrayList<>();
 
     /// @param pushes whether the script changes the CIB
-    ManualSteps(Design before, Design after, CorosyncChange corosync, BooleanSupplier pushes, List<ManualStep> ofRemoteNodes) {
+    ManualSteps(Design before, Design after, Optional<Observed> status, CorosyncChange corosync, BooleanSupplier pushes, List<
+            ManualStep> ofRemoteNodes) {
         this.before = Facts.of(before.topology());
         this.after = Facts.of(after.topology());
         this.corosync = corosync;
@@ -43,7 +45,7 @@ final class ManualSteps {
         // Each group needs those before it, so removals take the opposite order.
         List<List<ManualStep>> groups = List.of(hardware.all(), hardware.outdatedOutlets(), addresses.all(),
                 new HostPreparation(before.topology(), after.topology(), corosync).steps(), sbdPreparation(),
-                ManagingSteps.of(before, after, leavingNodes()), ofRemoteNodes);
+                ManagingSteps.of(before, after, status, leavingNodes()), ofRemoteNodes);
 
         add(at(Moment.BEFORE, groups));
         run(CorosyncChange.LIVE, !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());

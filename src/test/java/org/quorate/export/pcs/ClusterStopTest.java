@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
@@ -42,7 +43,7 @@ class ClusterStopTest {
     }
 
     private static String steps(Design before, Design after) {
-        return String.join("\n", ChangeScript.steps(before, after, Differences.between(before, after)));
+        return String.join("\n", ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty()));
     }
 
     private static List<String> risks(Design before, Design after) {

@@ -79,7 +79,8 @@ class CorosyncChangeTest {
     private static List<String> steps(String before, String after) throws UnusableFileException {
         Design old = design(before);
         Design now = design(after);
-        return ChangeScript.manualSteps(old, now, Differences.between(old, now)).stream().map(ManualStep::timedText).toList();
+        return ChangeScript.manualSteps(old, now, Differences.between(old, now), Optional.empty()).stream().map(ManualStep::timedText)
+                .toList();
     }
 
     private static CorosyncChange change(String before, String after) throws UnusableFileException {

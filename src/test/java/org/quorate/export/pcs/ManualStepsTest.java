@@ -3,6 +3,7 @@ package org.quorate.export.pcs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
@@ -299,7 +300,8 @@ class ManualStepsTest {
         Design after = DesignText.parse("after.yaml", "quorate: 4\n" + later).design();
         List<ObjectChange> changes = Differences.between(before, after);
         ExportResult script = ChangeScript.of(before, after, changes, ExportOptions.DEFAULT);
-        assertThat(ChangeScript.manualSteps(before, after, changes)).as("the steps without the script").map(ManualStep::timedText)
+        assertThat(ChangeScript.manualSteps(before, after, changes, Optional.empty())).as("the steps without the script").map(
+                ManualStep::timedText)
                 .isEqualTo(script.leftOut().stream().map(LeftOut::message).toList());
         return script;
     }

@@ -212,6 +212,14 @@ class NodeRemovalTest {
     }
 
     @Test
+    void verifyAcceptsAStopThatCorosyncHasShown() throws IOException {
+        startWithout("oak1");
+        succeed("live constraint location shop avoids oak2 oak3 oak4 far hut; settle");
+
+        assertThat(succeed("change")).contains("resource web is not running, as the plan announced");
+    }
+
+    @Test
     void aRemovalThatFailsSaysWhatItLeaves() throws IOException {
         startWithout("oak1");
 
