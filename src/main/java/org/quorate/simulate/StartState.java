@@ -114,7 +114,7 @@ public final class StartState {
 
     private boolean isHealthy(Status known) {
         return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).down().isEmpty()
-                && recovery(known).fencing().isEmpty()
+                && recovery(known).fencing().isEmpty() && recovery(known).status().withoutPrimary().isEmpty()
                 && running(placement(live(known))).equals(running(placement(FreshStart.unblocked(facts)))))).isGood();
     }
 

@@ -117,7 +117,7 @@ final class FoundEntries {
         if (subjects.keySet().stream().anyMatch(key -> key.kind().isFailure())) {
             found.survivors().stopping().forEach(this::addStopping);
         }
-        found.unpromoted().forEach(name -> add(Kind.UNPROMOTED, "", name));
+        found.withoutPrimary().forEach(name -> add(Kind.UNPROMOTED, "", name));
         found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
         for (List<FailedOperation> ofResource : Groups.of(found.failures(), FailedOperation::resource)) {

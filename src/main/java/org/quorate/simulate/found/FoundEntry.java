@@ -24,11 +24,11 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
         FAILED("has failed", "have failed"),
         /// The subjects are remote and guest nodes, whose connection resources have the same names.
         CONNECTION_FAILED("has failed", "have failed"),
+        UNPROMOTED("has no promoted instance", "have no promoted instance"),
         ON_UNCLEAN_NODE("waits for recovery", "wait for recovery"),
         /// A clone instance on an unclean node, while others provide the service.
         LOST_INSTANCE("counts as active until fencing", "count as active until fencing"),
         OFFLINE("is offline", "are offline"),
-        UNPROMOTED("has no promoted instance", "have no promoted instance"),
         STOPPED("is stopped", "are stopped"),
         PENDING("is still joining", "are still joining"),
         STANDBY("is in standby", "are in standby"),

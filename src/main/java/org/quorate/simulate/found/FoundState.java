@@ -23,7 +23,6 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.ReportedStatus;
-import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.simulate.whatif.fencing.PendingRecovery;
 
@@ -167,16 +166,9 @@ public final class FoundState {
                 .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
     }
 
-    /// The resources that are active without a promoted instance, although Pacemaker plans one.
-    List<String> unpromoted() {
-        Set<String> active = present.nodes().keySet().stream().map(this::resource).collect(Collectors.toSet());
-        List<String> promoted = promoted(present);
-        return promoted(status.plan()).stream().filter(name -> active.contains(name) && !promoted.contains(name)).toList();
-    }
-
-    private List<String> promoted(Assignment assignment) {
-        return assignment.places().entrySet().stream().filter(each -> each.getValue().role() == Role.PROMOTED)
-                .map(each -> resource(each.getKey())).distinct().toList();
+    /// The promotable resources that are active without a primary, although the configuration asks for one. Each is an outage.
+    public List<String> withoutPrimary() {
+        return status.withoutPrimary();
     }
 
     /// Whether the status reports no state for a node, and Pacemaker does not fence it for that.
@@ -203,7 +195,7 @@ public final class FoundState {
         return entries;
     }
 
-    /// Whether quorum is lost, a node is unclean, or a resource is failed or blocked.
+    /// Whether quorum is lost, a node is unclean, or a resource is failed, blocked or without a primary.
     public boolean hasFailure() {
         return !entries.isEmpty() && entries.getFirst().kind().isFailure();
     }

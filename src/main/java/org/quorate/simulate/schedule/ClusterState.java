@@ -489,6 +489,14 @@ public final class ClusterState {
                 .anyMatch(activity -> activity.role() == Role.PROMOTED && activity.nodes().contains(found.get().index()));
     }
 
+    /// Whether an instance belongs to a promotable clone, and neither `target-role`, `promoted-max` nor a ticket asks for no primary.
+    public boolean needsPrimary(String instance) {
+        return problem.item(instance).filter(item -> item.top().promotedMax > 0 && !item.orphan && item.targetRole == Role.UNKNOWN)
+                .filter(item -> problem.tickets.stream()
+                        .noneMatch(use -> item.isWithin(use.item().base) && (!isGranted(use.ticket()) || isStandby(use.ticket()))))
+                .isPresent();
+    }
+
     /// Whether a resource is managed, is not blocked, and does not run on a node in maintenance.
     boolean isManaged(Item item) {
         Activity now = activity(item);

@@ -70,6 +70,13 @@ public record ReportedStatus(ClusterState state, List<FailedOperation> failures,
         return resources(item -> !item.orphan && !state.isManaged(item) && !state.activity(item).marks().contains(Activity.Mark.BLOCKED));
     }
 
+    /// Returns the promotable resources that are active without a promoted instance.
+    public List<String> withoutPrimary() {
+        List<String> promoted = resources(item -> state.activity(item).role() == Role.PROMOTED);
+        return resources(item -> !state.activity(item).nodes().isEmpty() && state.needsPrimary(item.id)).stream()
+                .filter(name -> !promoted.contains(name)).toList();
+    }
+
     /// Whether an instance is in the middle of a live migration, during which it counts as active on both nodes.
     public boolean isMigrating(String instance) {
         return problem().item(instance).flatMap(item -> state.activity(item).migration()).isPresent();

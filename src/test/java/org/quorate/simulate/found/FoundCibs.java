@@ -16,7 +16,12 @@ import org.quorate.simulate.Status;
 record FoundCibs(String text) {
 
     static FoundCibs lostNode() throws IOException {
-        return new FoundCibs(Files.readString(Path.of("src/test/resources/cases/recovery/lost-node.xml")));
+        return read("lost-node.xml");
+    }
+
+    /// Another CIB of the same folder.
+    static FoundCibs read(String name) throws IOException {
+        return new FoundCibs(Files.readString(Path.of("src/test/resources/cases/recovery", name)));
     }
 
     FoundCibs with(String old, String replacement) {

@@ -100,7 +100,7 @@ class LostInstancesTest {
                 node(3, ONLINE), node(1, ONLINE, history("dlm", "controld", "start", false), history("db", "Stateful", "start", true)))
                 .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\"");
 
-        assertThat(cib.found().fullHeadline()).isEqualTo("db has failed.");
+        assertThat(cib.found().fullHeadline()).isEqualTo("db has failed. db has no promoted instance.");
     }
 
     @Test

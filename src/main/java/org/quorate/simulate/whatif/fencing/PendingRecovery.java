@@ -52,9 +52,10 @@ public final class PendingRecovery {
         return fencing;
     }
 
-    /// Whether a node waits for fencing, or an operation has failed and is not yet recovered.
+    /// Whether a node waits for fencing, a primary is missing, or an operation has failed and is not yet recovered.
     public boolean hasFailure() {
-        return !fencing.isEmpty() || status.failures().stream().anyMatch(FailedOperation::isCurrent);
+        return !fencing.isEmpty() || !status.withoutPrimary().isEmpty()
+                || status.failures().stream().anyMatch(FailedOperation::isCurrent);
     }
 
     /// Completes the recovery as far as its fencing can succeed. Without fencing, Pacemaker takes a lost node for stopped.
