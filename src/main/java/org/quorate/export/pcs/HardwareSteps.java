@@ -105,9 +105,12 @@ public final class HardwareSteps {
                         .forEach(device -> devices.add(device.name())));
             }
         }
-        String text = "Do the remaining steps without a pause. Until the push, fencing by %s switches only the old outlets, "
-                + "and can report success while the host keeps running.";
-        return devices.isEmpty() ? List.of() : List.of(ManualStep.before(text.formatted(Ranges.all(devices.stream().distinct().toList()))));
+        if (devices.isEmpty()) {
+            return List.of();
+        }
+        return List.of(ManualStep.before("Do the remaining steps without a pause. Until the push, fencing by "
+                + Ranges.all(devices.stream().distinct().toList())
+                + " switches only the old outlets, and can report success while the host keeps running."));
     }
 
     private ManualStep step(List<Work> alike) {

@@ -161,7 +161,7 @@ final class HardwareWording {
     }
 
     private List<?> route(Repowered cord) {
-        return List.of(cord.old().isPresent(), cord.now().map(this::feed));
+        return List.of(cord.old().isPresent(), cord.now().isPresent(), cord.now().flatMap(this::feed));
     }
 
     private Optional<ElementId> feed(PowerSupply supply) {
@@ -196,7 +196,8 @@ final class HardwareWording {
     }
 
     private static List<Object> path(Recabled cable) {
-        return List.of(cable.old().map(Port::through), cable.now().map(Port::through), cable.isOfBmc(), isSecondPort(cable));
+        return List.of(cable.old().isPresent(), cable.old().flatMap(Port::through), cable.now().isPresent(),
+                cable.now().flatMap(Port::through), cable.isOfBmc(), isSecondPort(cable));
     }
 
     private static boolean isSecondPort(Recabled cable) {
