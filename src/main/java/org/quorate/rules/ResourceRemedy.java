@@ -158,10 +158,12 @@ public final class ResourceRemedy {
             String name = freeName(elements, ConstraintNames.order(clone, resource));
             OrderConstraint order = elements.of(OrderConstraint.class)
                     .filter(each -> each.first().equals(clone) && each.then().equals(resource)
+                            && (each.isMandatory() || each.kind().isPresent())
                             && !each.firstAction().equals(Optional.of("stop")) && !each.firstAction().equals(Optional.of("demote"))).findFirst()
                     .orElseGet(() -> new OrderConstraint(NaturalId.free(elements, OrderConstraint.class, name), name, clone, Optional.empty(),
                             resource, Optional.empty(), Optional.empty(), Optional.empty(), Foreign.NONE));
-            return Edit.put(label, order.withActions("promote", "start")).apply(design);
+            OrderConstraint mandatory = order.isMandatory() ? order : order.withKind(Optional.of("Mandatory"));
+            return Edit.put(label, mandatory.withActions("promote", "start")).apply(design);
         });
     }
 

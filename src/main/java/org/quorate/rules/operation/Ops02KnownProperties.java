@@ -9,6 +9,8 @@ import org.quorate.agents.Parameter;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.PacemakerVersion;
+import org.quorate.cib.CibIds;
+import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
@@ -62,11 +64,19 @@ final class Ops02KnownProperties extends BuiltInRule {
             return Optional.of(FormerProperty.upgrade(pair)
                     .map(Problem.of("Pacemaker 2.0 and later ignore the cluster property %s.".formatted(pair.name()))
                             .withCase("removed").at(pair.name())::fix).orElseGet(() -> NearestName.of(pair.name(), names(facts.version()))
-                                    .flatMap(name -> renamed(unknown, pair, name)).orElse(unknown)
+                                    .flatMap(name -> renamed(unknown, pair, name))
+                                    .orElse(isInOwnSet(pair, facts) ? unknown.as(Severity.INFO) : unknown)
                                     .because("Pacemaker silently ignores the setting.")));
         }
         return OptionHistory.missingIn(facts.version(), OptionHistory.Kind.PROPERTY, pair.name(), pair.text().orElse(""))
                 .map(entry -> ofOtherVersion(pair, entry, facts)).or(() -> overridden(pair, facts.topology().cluster()));
+    }
+
+    /// Tools keep their markers in a property set of their own. A first set without an id is exported as the bootstrap set.
+    private static boolean isInOwnSet(Nv pair, Facts facts) {
+        List<NvSet> sets = facts.asWritten().cluster().properties();
+        return sets.stream().filter(set -> set.id().map(CibIds.PROPERTIES::equals).orElse(set.equals(sets.getFirst())))
+                .allMatch(set -> set.pair(pair.name()).isEmpty());
     }
 
     private static Problem ofOtherVersion(Nv pair, OptionHistory.Entry entry, Facts facts) {

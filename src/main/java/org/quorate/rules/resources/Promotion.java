@@ -56,6 +56,13 @@ record Promotion(Facts facts, Resource promoted) {
                         && order.symmetrical().filter(CibBoolean::isFalse).isEmpty() && earlier.contains(order.first()));
     }
 
+    /// Whether an optional order makes a resource wait whenever its start and the promotion are both pending.
+    boolean isOptionallyBefore(Resource resource) {
+        return facts.startOrder().orders().stream().anyMatch(order -> isOf(order.first(), promoted)
+                && isAction(order.firstAction(), "promote") && order.waitingAction().equals("start")
+                && earlier(resource.name()).contains(order.then()));
+    }
+
     /// Whether a resource is, or waits for, another one.
     boolean isAfter(Resource resource, Resource other) {
         return earlier(resource.name()).contains(other.name());
@@ -93,6 +100,10 @@ record Promotion(Facts facts, Resource promoted) {
         Resource whole = facts.resources().outermost(resource);
         Edit beside = ResourceRemedy.runBesidePromoted(whole.name(), promoted.name());
         Edit after = ResourceRemedy.startAfterPromotion(whole.name(), promoted.name());
+        if (isBeside(whole) && !isBefore(resource) && isAddress(whole)) {
+            // An order alone changes no placement, so the location constraints can stay.
+            return isAgainst(whole) ? problem : problem.fix(after);
+        }
         return offering(problem, whole, isBefore(resource) ? beside : isBeside(whole) ? after
                 : Edit.of(after.label() + ", and colocate it with the promoted role", after.then(beside)::apply));
     }

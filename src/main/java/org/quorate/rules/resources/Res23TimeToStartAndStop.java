@@ -34,6 +34,7 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
 
     private static final String STOP = "stop";
     private static final String MONITOR = "monitor";
+    private static final String NOTIFY = "notify";
     private static final long AMPLE_MILLIS = 300_000;
 
     Res23TimeToStartAndStop() {
@@ -66,10 +67,12 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
 
     private record Time(String action, String given, String advised, boolean isAmple) {
 
-        /// A stop timeout is never ample, because its expiry causes fencing.
+        /// A stop timeout is never ample, because its expiry causes fencing. That of a notification causes no recovery.
+        ///
+        /// Source: lib/pacemaker/pcmk_sched_actions.c (`pcmk__create_history_xml`)
         static Time of(String action, long given, long advised) {
             return new Time(action, Durations.seconds(given), Durations.seconds(advised),
-                    !action.equals(STOP) && given >= AMPLE_MILLIS && given * 2 >= advised);
+                    action.equals(NOTIFY) || (!action.equals(STOP) && given >= AMPLE_MILLIS && given * 2 >= advised));
         }
     }
 
@@ -98,7 +101,7 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
         if ((outermost instanceof Clone || outermost instanceof Bundle) && facts.resources()
                 .inherited(primitive, AgentNeeds.NOTIFY, facts.topology().cluster().resourceDefaults()).filter(CibBoolean::isTrue)
                 .isPresent()) {
-            actions.add("notify");
+            actions.add(NOTIFY);
         }
         // A reload runs only after a change, so only a timeout that was written for it counts.
         primitive.operations().stream().map(Operation::name).filter(name -> name.equals("reload") || name.equals("reload-agent"))
@@ -150,6 +153,8 @@ final class Res23TimeToStartAndStop extends BuiltInRule {
     private static String impact(Facts facts, List<String> actions) {
         if (actions.contains(STOP)) {
             return afterStop(facts);
+        } else if (actions.equals(List.of(NOTIFY))) {
+            return "The agent is cut short, but Pacemaker records every notification as successful.";
         }
         return actions.getFirst().startsWith("migrate_")
                 ? "If a live migration times out, Pacemaker stops the resource and starts it again."

@@ -68,7 +68,8 @@ final class Res52AddressLeadsToService extends BuiltInRule {
                 .map(primary -> new Promotion(facts, primary)).filter(promotion -> !promotion.isOfDrbd())
                 .flatMap(promotion -> resources.find(colocation.resource()).stream().flatMap(resources::primitives)
                         .filter(each -> facts.agent(each).claims(Asset.ADDRESS)).findFirst()
-                        .filter(address -> !promotion.isBefore(address) && !facts.startOrder().isBefore(address, promotion.promoted()))
+                        .filter(address -> !promotion.isBefore(address) && !promotion.isOptionallyBefore(address)
+                                && !facts.startOrder().isBefore(address, promotion.promoted()))
                         .map(address -> promotion.remedied(Problem
                                 .of("%s can start before %s is promoted."
                                         .formatted(address.name(), promotion.promoted().name()), address.id(), colocation.id())
