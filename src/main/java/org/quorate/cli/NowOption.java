@@ -36,6 +36,6 @@ final class NowOption {
     Optional<Beginning> of(Facts facts, DesignFiles.Named design) throws UnusableFileException {
         Optional<FoundState> found =
                 now || !design.hasStatus() ? FoundState.of(facts) : FoundState.of(facts.topology(), design.status());
-        return found.map(state -> new Beginning(state, now));
+        return found.map(state -> new Beginning(state, now, facts));
     }
 }

@@ -17,6 +17,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.advice.recovery.ClusterCommands;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;

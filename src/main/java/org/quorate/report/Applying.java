@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.advice.recovery.ClusterCommands;
 import org.quorate.analysis.Facts;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.ResourceMove;

@@ -68,8 +68,7 @@ final class ExternalRisks {
                 .collect(Collectors.groupingBy(row -> !row.possible().stream().allMatch(this::isByController), TreeMap::new,
                         Collectors.mapping(row -> row.node().name(), Collectors.toList())));
         return nodes.entrySet().stream().map(each -> new Risk(
-                "Power of %s%s, if its BMC also loses power".formatted(each.getValue().size() == 1 ? "" : "one of ",
-                        Ranges.of(each.getValue())),
+                "A host loses power together with its BMC (%s)".formatted(Ranges.of(each.getValue())),
                 "the node's services are blocked until the administrator confirms that the node is down" + (each.getKey()
                         ? ", unless another fencing level succeeds (see Fencing)" : ", because the node has no other fence device"),
                 Optional.of("Add a second fencing level that uses a PDU or SBD.").filter(_ -> !each.getKey()))).toList();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.advice.recovery.ClusterCommands;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;

@@ -64,9 +64,10 @@ final class FirstPage {
     record Parts(Html page, Html continued) {}
 
     /// @param top the blocks of text that page 1 always has
-    static Parts of(List<List<Html>> top, List<Section> sections) {
+    /// @param isShort whether it has nothing else
+    static Parts of(List<List<Html>> top, List<Section> sections, boolean isShort) {
         double text = top.stream().filter(block -> !block.isEmpty()).mapToDouble(block -> height(Html.of("div", block))).sum();
-        int[] shown = rowsThatFit(PAGE - text, sections);
+        int[] shown = rowsThatFit(isShort ? 0 : PAGE - text, sections);
         List<Object> page = new ArrayList<>(top);
         List<Object> continued = new ArrayList<>();
         for (int i = 0; i < shown.length; i++) {

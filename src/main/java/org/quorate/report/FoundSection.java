@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
@@ -19,10 +20,8 @@ import org.quorate.simulate.found.FoundEntry;
 import org.quorate.simulate.found.FoundEntry.Kind;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.quorum.state.QuorumState;
-import org.quorate.simulate.schedule.FailedOperation;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
-import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Shows the cluster as it was found: the worst entries on page 1, and each node after the diagrams.
@@ -46,7 +45,9 @@ final class FoundSection {
     List<Html> summary() {
         List<FoundEntry> entries = found.entries();
         Sign sign = found.hasFailure() ? Sign.ERROR : entries.isEmpty() ? Sign.OK : Sign.ONLY;
-        String state = found.hasFailure() ? "the cluster needs attention" : entries.isEmpty() ? "healthy" : "no open failure";
+        boolean isAllUp = found.stopped().isEmpty() && subjects(Kind.OFFLINE).isEmpty();
+        String withoutFailure = isAllUp ? "no open failure" : "not everything is running";
+        String state = found.hasFailure() ? "the cluster needs attention" : entries.isEmpty() ? "healthy" : withoutFailure;
         List<Html> lines = onFirstPage().stream().<Html>map(entry -> Html.of("li", Html.of("b", entry.summary()), " " + entry.detail()))
                 .toList();
         long more = entries.size() - entries.stream().filter(onFirstPage()::contains).count();
@@ -78,32 +79,14 @@ final class FoundSection {
         return facts.nodes().find(node).filter(each -> each.kind() != Node.Kind.GUEST).isPresent();
     }
 
-    /// Returns the first of the next steps, if the status calls for one.
+    /// Returns the first of the next steps, if the status calls for any.
     List<String> steps() {
-        ClusterCommands commands = ClusterCommands.of(facts);
-        List<String> sentences = new ArrayList<>();
-        if (!quorum.isQuorate()) {
-            sentences.add("Restore quorum.");
+        List<String> steps = new ArrayList<>(RecoverySteps.of(facts));
+        if (steps.isEmpty()) {
+            return found.entries().isEmpty() ? List.of() : List.of("Check whether the state above is intended.");
         }
-        List<String> unfenceable = subjects(Kind.UNFENCEABLE);
-        List<String> machines = unfenceable.stream().filter(this::hasPower).toList();
-        if (!unfenceable.isEmpty()) {
-            sentences.add(machines.isEmpty() ? "Stop the VM or container of %s manually.".formatted(Names.listed(unfenceable, NAMED))
-                    : "Power off %s manually.".formatted(Names.listed(machines, NAMED)));
-            sentences.add("Only when a node is certainly off, run %s.".formatted(commands.confirmFencing("NODE")));
-        }
-        if (!subjects(Kind.FENCING).isEmpty()) {
-            sentences.add("Check that the fencing of %s completes.".formatted(Names.listed(subjects(Kind.FENCING), NAMED)));
-        }
-        List<String> failed = found.failures().stream().map(FailedOperation::resource).distinct().toList();
-        if (!failed.isEmpty()) {
-            sentences.add("Find out why %s failed, repair the cause, and run %s.".formatted(Names.listed(failed, NAMED), commands
-                    .cleanUp()));
-        }
-        if (sentences.isEmpty() && !found.entries().isEmpty()) {
-            return List.of("Check whether the state above is intended.");
-        }
-        return sentences.isEmpty() ? List.of() : List.of("If the cluster is still as found: " + String.join(" ", sentences));
+        steps.set(0, "If the cluster is still as found: " + steps.getFirst());
+        return steps;
     }
 
     private List<String> subjects(Kind kind) {

@@ -29,6 +29,8 @@ import org.quorate.text.Ranges;
 /// Provides the title and the verdict.
 final class FrontPage {
 
+    private static final String BASIS = "Basis of the verdict";
+    private static final String NO_SERVICES = "The cluster has no services, so the report cannot predict downtime.";
     private static final int MOST_ASSUMPTIONS = 3;
     private static final int MOST_RULES = 4;
     /// A longer headline needs a second line.
@@ -120,9 +122,12 @@ final class FrontPage {
             return withPromises(Sign.of(goals.verdict().orElseThrow()), fits ? headline : "Not ready: not all goals are met",
                     "%sThe design can be signed once %s. %s".formatted(fits ? "" : goals.headline() + ". ", Names.listed(open), found));
         }
-        String summary = goals.headline() + ". " + found;
+        String summary = goals.headline() + (hasBasisLater() ? ", so nothing is promised. " : ". ") + found;
         if (review.hasFailureNow()) {
             return withPromises(Sign.ERROR, "Not ready: the cluster must recover first", summary);
+        }
+        if (hasBasisLater() && !open.isEmpty()) {
+            summary = "%s The design can be signed once %s.".formatted(summary.strip(), Names.listed(open));
         }
         boolean hasAcceptedRisk = goals.verdict().filter(GoalVerdict.ACCEPTED::equals).isPresent();
         return withPromises(open.isEmpty() && !hasAcceptedRisk ? Sign.OK : Sign.ONLY,
@@ -137,17 +142,37 @@ final class FrontPage {
     }
 
     private Html withPromises(Sign sign, String headline, String summary) {
+        if (hasBasisLater()) {
+            return verdict(sign, headline, "%s %s See %s.".formatted(summary.strip(), counts(), BASIS));
+        }
         Promises promises = new Promises(review);
         if (review.goals().cells().isEmpty()) {
-            return verdict(sign, headline, summary, "The cluster has no services, so the report cannot predict downtime.", right());
+            return verdict(sign, headline, summary, NO_SERVICES, counts() + " " + assumed());
         }
         List<Object> promised = List.of(Html.of("b", "Promised: "), promises.promised());
         String risks = promises.notPromised();
         Object notPromised = risks.isEmpty() ? "" : List.of(Html.of("b", "Not promised: "), risks);
-        Html small = Html.of("small", right());
+        Html small = Html.of("small", counts() + " " + assumed());
         return review.goals().required().isEmpty() ? verdict(sign, headline, List.of(summary, " ", promised), notPromised, promises
                 .slowest(), small)
                 : verdict(sign, headline, summary, promised, conditions(promises), notPromised, promises.slowest(), small);
+    }
+
+    /// Without goals, nothing is promised, so the assumptions are no condition of the verdict.
+    private boolean hasBasisLater() {
+        return review.isForOwner() && !review.isRefused() && review.goals().required().isEmpty();
+    }
+
+    /// Returns what a short verdict leaves out.
+    List<Html> basis() {
+        if (!hasBasisLater()) {
+            return List.of();
+        }
+        Promises promises = new Promises(review);
+        Stream<String> paragraphs = review.goals().cells().isEmpty() ? Stream.of(NO_SERVICES, assumed())
+                : Stream.of("Promised: " + promises.promised(), promises.notPromised(), promises.slowest(), assumed());
+        return List.of(Html.of("h2", BASIS), Html.of("div", paragraphs.filter(text -> !text.isEmpty()).map(text -> Html.of("p", text))
+                .toList()));
     }
 
     /// Returns the conditional promises, with a numbered line for each kind of condition; an empty text if there are none.
@@ -170,13 +195,16 @@ final class FrontPage {
                 .styled("verdict " + sign.name().toLowerCase(java.util.Locale.ROOT));
     }
 
-    private String right() {
-        List<String> sentences = new ArrayList<>();
+    private String counts() {
         long accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).count();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
-        sentences.add("The design has " + review.counts()
+        return "The design has " + review.counts()
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
-                + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".");
+                + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".";
+    }
+
+    private String assumed() {
+        List<String> sentences = new ArrayList<>();
         sentences.add("Quorum with all nodes up: %s%s.".formatted(review.allowance(),
                 review.quorum().isAssumed() ? ", " + QuorumState.ASSUMING : ""));
         unproven().ifPresent(nodes -> sentences.add("Fencing of %s is assumed to work and must be tested.".formatted(nodes)));

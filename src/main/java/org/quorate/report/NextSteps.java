@@ -17,6 +17,8 @@ import org.quorate.text.Names;
 /// Tells the reader of page 1 what to do, in order.
 final class NextSteps {
 
+    private static final String FURTHER = "Further steps";
+
     private final Review review;
     private final int decisions;
 
@@ -25,8 +27,23 @@ final class NextSteps {
         this.decisions = decisions;
     }
 
+    /// @param first   the section on page 1
+    /// @param further the steps that a short page 1 leaves to a later page
+    record Sections(List<Html> first, List<Html> further) {}
+
     /// @param recovery the steps for a cluster that was found in trouble
-    List<Html> section(List<String> recovery) {
+    Sections sections(List<String> recovery) {
+        List<Html> steps = steps(recovery).stream().<Html>map(step -> Html.of("li", step)).toList();
+        int shown = review.isForOwner() ? Math.max(1, recovery.size()) : steps.size();
+        List<Html> rest = steps.subList(shown, steps.size());
+        Html pointer = Html.of("p", "Continue under %s.".formatted(FURTHER)).styled("small");
+        List<Html> first = List.of(Html.of("h2", "Next steps"), Html.of("div", Html.of("ol", steps.subList(0, shown)),
+                rest.isEmpty() ? "" : pointer));
+        return new Sections(first,
+                rest.isEmpty() ? List.of() : List.of(Html.of("h2", FURTHER), Html.of("ol", rest).with("start", String.valueOf(shown + 1))));
+    }
+
+    private List<Object> steps(List<String> recovery) {
         List<Object> steps = new ArrayList<>(recovery);
         if (!review.facts().origins().cib() || review.facts().nodes().clusterNodes().isEmpty()) {
             steps.add("Import the complete CIB (the output of cibadmin --query).");
@@ -55,7 +72,7 @@ final class NextSteps {
                     + (review.isInstalled() ? "Run the acceptance tests in a maintenance window, and sign the report."
                             : "Go through the preparation checklist, run the acceptance tests, and sign the report."));
         }
-        return List.of(Html.of("h2", "Next steps"), Html.of("ol", steps.stream().map(step -> Html.of("li", step)).toList()));
+        return steps;
     }
 
     private Optional<List<Object>> tasks() {
@@ -78,10 +95,10 @@ final class NextSteps {
         String bound = isExact ? "" : "up to ";
         FindingSections table = new FindingSections(review);
         List<String> last =
-                IntStream.range(0, entries.size()).filter(i -> table.isLast(entries.get(i))).mapToObj(i -> "no. " + (i + 1)).toList();
-        return Optional.of("%s the %s under %s%s.%s".formatted(review.isRefused() ? "Resolve" : "Fix or accept",
+                IntStream.range(0, entries.size()).filter(i -> table.isLast(entries.get(i))).mapToObj(i -> "entry " + (i + 1)).toList();
+        return Optional.of("%s the %s under %s.%s%s".formatted(review.isRefused() ? "Resolve" : "Fix or accept",
                 Count.form(entries.size(), "entry", entries.size() + " entries"), FindingSections.FIXES,
-                last.isEmpty() ? "" : ", %s last".formatted(Names.listed(last)),
+                last.isEmpty() ? "" : " Leave %s until the others are fixed.".formatted(Names.listed(last)),
                 automatic == 0 ? "" : " quorate fix applies %s%s to the design.".formatted(bound,
                         Count.of(automatic, "automatic fix", "automatic fixes"))));
     }

@@ -93,10 +93,10 @@ public final class ReportText {
         EvidenceSections foundations = new EvidenceSections(review, failures.gaps());
         FindingSections findings = new FindingSections(review);
         Optional<FoundSection> found = review.found().map(FoundSection::new);
+        NextSteps.Sections steps = new NextSteps(review, decisions.count()).sections(found.map(FoundSection::steps).orElse(List.of()));
         FirstPage.Parts first = FirstPage.of(List.of(List.of(front.head()), found.map(FoundSection::summary).orElse(List.of()),
-                List.of(front.verdict()), WorstRisks.of(review, results, external),
-                new NextSteps(review, decisions.count()).section(found.map(FoundSection::steps).orElse(List.of()))),
-                tables(review, results, decisions));
+                List.of(front.verdict()), WorstRisks.of(review, results, external), steps.first()),
+                tables(review, results, decisions), review.isForOwner());
 
         Scope allUp = Scope.ALL_NODES_UP;
         Scope drawn = Scope.of(review.facts());
@@ -105,7 +105,8 @@ public final class ReportText {
         Optional<Changes> changes = review.changes();
         List<Html> diagrams = figure.join();
         return List.of(first.page(), drawn.mark(diagrams.getFirst()), ClusterSection.of(review),
-                found.map(FoundSection::details).orElse(List.of()), first.continued(), front.notes(),
+                found.map(FoundSection::details).orElse(List.of()), design.apply(steps.further()), allUp.mark(front.basis()),
+                first.continued(), front.notes(),
                 drawn.mark(changes.map(each -> each.section(review.rules())).orElse(List.of())), design.apply(findings.fixes()),
                 allUp.mark(new ErrorEffectsSection(review, results).section()), allUp.mark(failures.section(external)),
                 allUp.mark(foundations.quorum()), allUp.mark(foundations.fencing()), allUp.mark(capacity.join()),
@@ -120,7 +121,7 @@ public final class ReportText {
                 drawn.mark(tests.join()), drawn.mark(upkeep.join()), signatures(review, decisions.count() > 0));
     }
 
-    /// Empty tables are omitted with errors, and on the full first page of a cluster with a status.
+    /// Empty tables are omitted with errors, and for a cluster with a status.
     private static List<FirstPage.Section> tables(Review review, FailureResults results, Decisions decisions) {
         List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
         tables.removeIf(section -> (review.isRefused() || review.found().isPresent()) && section.table().isEmpty());

@@ -331,6 +331,11 @@ public record Review(
         return design.topology().cluster().validateWith().isPresent();
     }
 
+    /// Whether the report is for the owner of a cluster, who wants a short page 1, and not for those who sign a design.
+    boolean isForOwner() {
+        return found.isPresent() || !files.isEmpty();
+    }
+
     /// Whether there are changes that the cluster does not have yet.
     boolean isAheadOfCluster() {
         return changes.filter(Changes::arePending).isPresent();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.advice.recovery.ClusterCommands;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.report.AcceptanceTest.Deed;

@@ -27,6 +27,7 @@ final class Wording {
     static String remedy(Finding finding, Rules rules) {
         boolean isChoice = finding.fixes().stream().allMatch(Fix::choice);
         return finding.fixes().stream().limit(isChoice ? MOST_CHOICES : 1).map(Fix::label).reduce((one, other) -> one + ". Or: " + other)
+                .map(labels -> isChoice ? "Possible fix, to be reviewed: " + labels : labels)
                 .or(() -> rules.page(finding.rule()).map(page -> page.fix(finding)).map(Wording::firstParagraph))
                 .map(text -> text + (text.endsWith(".") ? "" : "."))
                 .orElse("");

@@ -3,8 +3,11 @@ package org.quorate.report;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Drift;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -12,21 +15,28 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.rules.FindingEntry;
+import org.quorate.rules.GoalImpact;
+import org.quorate.rules.Harm;
+import org.quorate.rules.RulePage;
+import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
-/// Names the three worst risks for page 1: errors and warnings in the order of `check`, and then the widest outages.
+/// Names the three worst risks for page 1: the findings that can cause an outage or a loss of data, in the order of `check`, and
+/// then the widest outages.
 final class WorstRisks {
 
     private static final int SHOWN = 3;
+    private static final String NO_RISK = "Neither the findings nor the simulated failures show a risk of an outage or of data loss.";
 
     private WorstRisks() {
     }
 
     static List<Html> of(Review review, FailureResults results, ExternalRisks external) {
         List<Html> risks = new ArrayList<>();
-        List<FindingEntry> entries = review.entries().stream().filter(entry -> entry.severity() != Severity.INFO).toList();
+        List<FindingEntry> entries = review.entries().stream()
+                .filter(entry -> entry.findings().stream().anyMatch(finding -> isRisk(review, finding))).toList();
         Groups.of(entries, WorstRisks::kind).stream().limit(SHOWN).forEach(alike -> risks.add(finding(alike)));
 
         FailureWords words = new FailureWords(review, results);
@@ -46,9 +56,26 @@ final class WorstRisks {
         Html heading = Html.of("h2", "Worst risks");
         if (risks.isEmpty()) {
             return results.all().isEmpty() ? List.of()
-                    : List.of(heading, Html.of("p", "No error or warning is open, and no simulated failure leaves a service stopped."));
+                    : List.of(heading, Html.of("p", NO_RISK));
         }
         return List.of(Scope.DESIGN.mark(heading), Html.of("ol", risks));
+    }
+
+    /// A warning is no risk if the cluster has no service, if it concerns only disabled resources, or if its rule declares it harmless.
+    private static boolean isRisk(Review review, Finding finding) {
+        if (finding.severity() != Severity.WARNING) {
+            return finding.severity() == Severity.ERROR;
+        }
+        Facts facts = review.facts();
+        boolean endangersData = review.rules().page(finding.rule()).flatMap(RulePage::harm).equals(Optional.of(Harm.DATA_DAMAGED));
+        boolean isDormant = !finding.subjects().isEmpty() && finding.subjects().stream()
+                .allMatch(id -> facts.topology().find(id, Resource.class).filter(each -> isDisabledService(facts, each)).isPresent());
+        return !review.services().isEmpty() && !isDormant && (endangersData || GoalImpact.of(finding) != GoalImpact.HARMLESS);
+    }
+
+    /// A disabled fence device or node affects other resources.
+    private static boolean isDisabledService(Facts facts, Resource resource) {
+        return DisabledResources.of(facts).contains(resource) && facts.resources().primitives(resource).allMatch(Drift::isService);
     }
 
     /// Whether one of the findings already reports the cause of an outage.

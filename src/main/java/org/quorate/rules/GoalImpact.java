@@ -12,7 +12,7 @@ public enum GoalImpact {
     KNOWN_FAULT,
     /// Its resources never work, and neither do their dependents. Without a resource, no service does.
     NEVER_WORKS,
-    /// The recovery is the usual one.
+    /// The recovery is the usual one. The report does not list such a warning among the worst risks, unless it endangers data.
     HARMLESS,
     /// The outcome is unknown if one of its devices or nodes takes part in fencing.
     FENCING,

@@ -110,9 +110,9 @@ class ClusterReviewTest {
         Answer.to("export", Files.writeString(folder.resolve("cib.xml"), cib).toString(), "--format", "report", "-o", file.toString());
 
         try (PDDocument pdf = Loader.loadPDF(file.toFile())) {
-            assertThat(page(pdf, 1)).containsSubsequence("As found", "Not ready", "Worst risks", "Next steps", "Create a new report");
+            assertThat(page(pdf, 1)).containsSubsequence("As found", "Not ready", "Worst risks", "Next steps", "Continue under");
             assertThat(page(pdf, 2)).containsPattern("^Diagram");
-            assertThat(new PDFTextStripper().getText(pdf)).contains("Which service survives what");
+            assertThat(new PDFTextStripper().getText(pdf)).contains("Create a new report", "Which service survives what");
         }
     }
 

@@ -229,7 +229,7 @@ class ReportTextTest {
 
         assertThat(Stream.of(report.split("<tr", -1)).filter(row -> row.contains("Fix last: ")).collect(Collectors.joining()))
                 .contains("FEN-01", "maintenance").doesNotContain("QUO-22");
-        assertThat(text(report)).containsPattern("under Required fixes, no\\. \\d and no\\. \\d last");
+        assertThat(text(report)).containsPattern("under Required fixes\\. Leave entry \\d and entry \\d until the others are fixed");
     }
 
     @Test
@@ -308,8 +308,8 @@ class ReportTextTest {
     @Test
     void whatAnArchiveLeavesOpenIsNotTakenForGood() throws IOException, UnusableFileException {
         assertThat(text(report(sosreport()))).contains("Fencing of node1 to node3 is assumed to work",
-                "Power of node1, if its BMC also loses power",
-                "Power of one of node2 and node3, if its BMC also loses power", "Here a host failure is a crash of one node's VM",
+                "A host loses power together with its BMC (node1)",
+                "A host loses power together with its BMC (node2 and node3)", "Here a host failure is a crash of one node's VM",
                 "one cluster node may fail while the quorum device is reachable, and none without it", "The cluster has no services",
                 "only if: node1 is a virtual machine", "Not shown: Corosync link 1",
                 "The platform of node1 is x86_64, rhel 9.4, Pacemaker 2.1.7",

@@ -2,18 +2,21 @@ package org.quorate.cli.output;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
+import org.quorate.advice.recovery.RecoverySteps;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.found.FoundState;
 
 /// The state with which a prediction begins, for an input that has a status.
 ///
 /// @param isAsFound false for a fresh start
-public record Beginning(FoundState found, boolean isAsFound) {
+/// @param facts     of the prediction
+public record Beginning(FoundState found, boolean isAsFound, Facts facts) {
 
     /// What was found precedes the verdict.
     void printFound(TextOutput out) {
         if (isAsFound) {
-            FoundText.printAll(found, out);
+            FoundText.printAll(found, RecoverySteps.of(facts), out);
         }
     }
 

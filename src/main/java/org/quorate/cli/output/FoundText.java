@@ -18,8 +18,8 @@ final class FoundText {
         out.line(style(found), StartState.AS_FOUND + ": " + found.headline());
     }
 
-    /// Prints the entries, the worst first, and what the pending recovery achieves.
-    static void printAll(FoundState found, TextOutput out) {
+    /// Prints the entries, the worst first, what the pending recovery achieves, and the steps for the administrator.
+    static void printAll(FoundState found, List<String> steps, TextOutput out) {
         List<FoundEntry> entries = found.entries();
         int shown = out.isVerbose() ? entries.size() : Math.min(MOST_ENTRIES, entries.size());
         String label = StartState.AS_FOUND + ": ";
@@ -35,6 +35,9 @@ final class FoundText {
             out.field(" ".repeat(label.length()), "Use --verbose to list %d more.".formatted(entries.size() - shown));
         }
         found.recovery().text().ifPresent(text -> out.field("Pending:  ", text));
+        for (int i = 0; i < steps.size(); i++) {
+            out.field("%-10s%d. ".formatted(i == 0 ? "To do:" : "", i + 1), steps.get(i));
+        }
         out.paragraph();
     }
 

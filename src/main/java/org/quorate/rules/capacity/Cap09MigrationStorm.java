@@ -7,6 +7,7 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 
@@ -15,7 +16,7 @@ final class Cap09MigrationStorm extends BuiltInRule {
     private static final int MANY = 4;
 
     Cap09MigrationStorm() {
-        super(declare("CAP-09"));
+        super(declare("CAP-09").goalImpact(GoalImpact.HARMLESS));
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 
 final class Net12LegacyTransport extends BuiltInRule {
@@ -30,7 +31,7 @@ final class Net12LegacyTransport extends BuiltInRule {
     }
 
     Net12LegacyTransport() {
-        super(declare("NET-12").coverage(Coverage.WARNINGS));
+        super(declare("NET-12").goalImpact(GoalImpact.HARMLESS).coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -11,13 +11,14 @@ import org.quorate.model.Resource;
 import org.quorate.model.Template;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 
 final class Ops10SecretsAreNamed extends BuiltInRule {
 
     Ops10SecretsAreNamed() {
-        super(declare("OPS-10").inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS));
+        super(declare("OPS-10").goalImpact(GoalImpact.HARMLESS).inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS));
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.text.Names;
@@ -17,7 +18,7 @@ import org.quorate.text.Names;
 final class Ops21KnownPlatform extends BuiltInRule {
 
     Ops21KnownPlatform() {
-        super(declare("OPS-21").inputs(RequiredInputs.ANY_FILE.only()));
+        super(declare("OPS-21").goalImpact(GoalImpact.HARMLESS).inputs(RequiredInputs.ANY_FILE.only()));
     }
 
     @Override

@@ -7,13 +7,14 @@ import org.quorate.model.Distribution;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 
 final class Ops22TargetFitsPlatform extends BuiltInRule {
 
     Ops22TargetFitsPlatform() {
-        super(declare("OPS-22").inputs(RequiredInputs.ANY_FILE.only()));
+        super(declare("OPS-22").goalImpact(GoalImpact.HARMLESS).inputs(RequiredInputs.ANY_FILE.only()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.quorate.analysis.Probes;
 import org.quorate.model.Resource;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.simulate.sizing.Sizing;
@@ -17,7 +18,7 @@ final class Res16ProbeLoad extends BuiltInRule {
     private static final int MANY_REMOTES = 16;
 
     Res16ProbeLoad() {
-        super(declare("RES-16").inputs(RequiredInputs.CIB.andNodes()).coverage(Coverage.WARNINGS));
+        super(declare("RES-16").goalImpact(GoalImpact.HARMLESS).inputs(RequiredInputs.CIB.andNodes()).coverage(Coverage.WARNINGS));
     }
 
     /// The rough count decides whether the exact one, which needs the scheduler, is worth computing.

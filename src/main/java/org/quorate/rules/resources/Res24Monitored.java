@@ -16,6 +16,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
@@ -25,7 +26,8 @@ import org.quorate.text.Names;
 final class Res24Monitored extends BuiltInRule {
 
     Res24Monitored() {
-        super(declare("RES-24").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).coverage(Coverage.WARNINGS));
+        super(declare("RES-24").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).coverage(Coverage.WARNINGS)
+                .caseImpact(GoalImpact.HARMLESS, "fence-device"));
     }
 
     /// Resources of one agent are one problem.
@@ -67,7 +69,7 @@ final class Res24Monitored extends BuiltInRule {
     }
 
     private static Problem unmonitored(List<Primitive> alike) {
-        Problem problem = problem(alike, "not monitored").withCase("unmonitored");
+        Problem problem = problem(alike, "not monitored").withCase(alike.getFirst().isFenceDevice() ? "fence-device" : "unmonitored");
         return alike.getFirst().isRemoteConnection()
                 ? problem.withCase("remote-node").because("The cluster does not detect a failure of the remote node.").as(Severity.ERROR)
                 : problem.because("Without a recurring monitor, Pacemaker does not detect a failure.");

@@ -34,7 +34,7 @@ class Res24MonitoredTest {
 
     @Test
     void fenceDevicesOfOneAgentAreOneProblem() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach()).finds(on("fence-node1", "fence-node2").ofCase("unmonitored"))
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach()).finds(on("fence-node1", "fence-node2").ofCase("fence-device"))
                 .everyFixRemoves();
     }
 

@@ -6,6 +6,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.rules.BuiltInRule;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.fencing.FenceRemedy;
@@ -15,7 +16,7 @@ final class Fen05GuestsAreNoTargets extends BuiltInRule {
     private static final String IMPACT = "This has no effect: Pacemaker fences a guest node by restarting its virtual machine.";
 
     Fen05GuestsAreNoTargets() {
-        super(declare("FEN-05").inputs(RequiredInputs.CIB.andNodes()));
+        super(declare("FEN-05").goalImpact(GoalImpact.HARMLESS).inputs(RequiredInputs.CIB.andNodes()));
     }
 
     @Override

@@ -10,8 +10,9 @@ import org.quorate.simulate.schedule.FenceTarget;
 /// @param isCertain false if only a fence device with unknown targets can fence the node
 /// @param lacksDevice whether the obstacle is that no fence device targets the node
 /// @param stoppedPrerequisites the stopped resources that its fence devices depend on
+/// @param isQueued whether its fencing only waits for that of another node
 public record PendingFencing(FenceTarget target, Optional<String> obstacle, boolean isCertain, boolean lacksDevice,
-        List<String> stoppedPrerequisites) {
+        List<String> stoppedPrerequisites, boolean isQueued) {
 
     public String node() {
         return target.node();

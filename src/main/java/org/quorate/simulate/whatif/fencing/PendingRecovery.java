@@ -92,7 +92,8 @@ public final class PendingRecovery {
         boolean lacksDevice = duty != null && target.isPlanned() && duty.outlook().failed().stream()
                 .anyMatch(each -> each.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.NOT_COVERED);
         List<String> prerequisites = duty == null ? List.of() : stoppedPrerequisites(duty);
-        return new PendingFencing(target, obstacle(target, duties), isCertain, lacksDevice, prerequisites);
+        boolean isQueued = duty != null && duty.outlook().possible() && duty.behind().isPresent();
+        return new PendingFencing(target, obstacle(target, duties), isCertain, lacksDevice, prerequisites, isQueued);
     }
 
     private static List<String> stoppedPrerequisites(Duty duty) {

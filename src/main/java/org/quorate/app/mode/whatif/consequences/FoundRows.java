@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
@@ -20,7 +21,7 @@ import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Names;
 
-/// The consequences before the first event, in the state as found: what is wrong, the quorum, and the pending recovery.
+/// The consequences before the first event, in the state as found: what is wrong, the quorum, and the recovery.
 final class FoundRows {
 
     private static final int NAMED = 3;
@@ -49,6 +50,10 @@ final class FoundRows {
         RecoveryOutlook outlook = found.recovery();
         outlook.text().ifPresent(
                 text -> rows.add(new Verdict(Sign.WAITING, found.hasFailure() ? "Pending recovery" : "Pending actions", List.of(text))));
+        List<String> steps = RecoverySteps.of(facts);
+        if (!steps.isEmpty()) {
+            rows.add(new Verdict(Sign.INFO, "Recovery steps", steps));
+        }
         List<Row> moves = moves(outlook.started());
         if (!moves.isEmpty()) {
             rows.add(new Row.Heading("Resource placement", "as found → after"));

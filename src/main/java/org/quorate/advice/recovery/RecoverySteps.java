@@ -1,0 +1,185 @@
+package org.quorate.advice.recovery;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.advice.recovery.Interventions.Intervention;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Elements;
+import org.quorate.simulate.Status;
+import org.quorate.simulate.found.FoundState;
+import org.quorate.simulate.found.RecoveryOutlook;
+import org.quorate.simulate.schedule.FenceTarget;
+import org.quorate.simulate.whatif.fencing.PendingFencing;
+import org.quorate.text.Count;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// Tells the administrator how to recover a cluster from its status, the gentlest step first. An intervention is advised only if its
+/// simulation ends some trouble and causes none.
+public final class RecoverySteps {
+
+    /// What is still wrong after the pending recovery.
+    ///
+    /// @param unclean  the nodes whose fencing fails
+    /// @param stranded the remote nodes that must be fenced only because no node can connect to them
+    /// @param down     the nodes and resources that do not work
+    private record Trouble(boolean lacksQuorum, List<String> unclean, List<String> stranded, Set<String> down) {
+
+        static Trouble in(FoundState state) {
+            RecoveryOutlook outlook = state.recovery();
+            Set<String> down = new HashSet<>(state.stopped());
+            outlook.started().forEach(down::remove);
+            Stream.of(outlook.stopped(), outlook.lastStopped().keySet(), outlook.blocked(), outlook.waiting(), outlook.down(),
+                    outlook.disconnected(), unpromoted(state)).forEach(down::addAll);
+            return new Trouble(!state.hasQuorum(), nodes(state, each -> !each.canSucceed()),
+                    nodes(state, each -> each.target().cause() == FenceTarget.Cause.STRANDED), down);
+        }
+
+        boolean isWithin(Trouble other) {
+            return (!lacksQuorum || other.lacksQuorum) && other.unclean.containsAll(unclean) && other.stranded.containsAll(stranded)
+                    && other.down.containsAll(down);
+        }
+
+        Set<String> names() {
+            Set<String> names = new HashSet<>(down);
+            Stream.of(unclean, stranded).forEach(names::addAll);
+            return names;
+        }
+    }
+
+    private final Facts facts;
+    private final FoundState found;
+    private final ClusterCommands commands;
+    private final List<String> steps = new ArrayList<>();
+
+    private RecoverySteps(Facts facts) {
+        this.facts = facts;
+        found = FoundState.of(facts).orElseThrow();
+        commands = ClusterCommands.of(facts);
+        Trouble trouble = Trouble.in(found);
+        Interventions possible = new Interventions(facts, found, commands);
+        Optional<Intervention> cleanUp = possible.cleanUp();
+        boolean needsHelp = trouble.lacksQuorum() || !trouble.names().isEmpty();
+        List<Intervention> settings = needsHelp ? advise("", List.of(), possible.settings(trouble.names())) : List.of();
+        if (settings.isEmpty() && trouble.unclean().isEmpty() && !found.recovery().fenced().isEmpty()) {
+            steps.add("Let Pacemaker fence %s, and check the result with %s.".formatted(Ranges.of(found.recovery().fenced()),
+                    commands.status()));
+        }
+        List<Intervention> repairs =
+                needsHelp ? advise("", settings, Stream.concat(cleanUp.stream(), possible.returns().stream()).toList()) : List.of();
+        if (!trouble.unclean().isEmpty()) {
+            advise("For a node that stays unclean: ", settings, possible.fenceDevices());
+        }
+        addLastResort();
+        cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(instructions(List.of(unproven))));
+        if (!unpromoted(found).isEmpty()) {
+            steps.add("If %s still has no primary, look for the reason in the agent's log. ".formatted(Ranges.of(unpromoted(found)))
+                    + "Do not force a promotion before you know which instance has the newest data.");
+        }
+    }
+
+    /// Returns the steps in order; none for a cluster that needs no help.
+    ///
+    /// @param facts with a status
+    public static List<String> of(Facts facts) {
+        return List.copyOf(facts.keep(RecoverySteps.class, () -> new RecoverySteps(facts)).steps);
+    }
+
+    /// Adds a step with those candidates that help after the earlier interventions, and returns them.
+    private List<Intervention> advise(String condition, List<Intervention> earlier, List<Intervention> candidates) {
+        if (candidates.isEmpty()) {
+            return List.of();
+        }
+        FoundState before = simulated(earlier, List.of());
+        FoundState after = simulated(earlier, candidates);
+        List<Intervention> needed = candidates;
+        for (Intervention candidate : candidates.reversed()) {
+            if (Trouble.in(before).isWithin(Trouble.in(after))) {
+                return List.of();
+            }
+            List<Intervention> others = needed.stream().filter(each -> !each.equals(candidate)).toList();
+            FoundState without = simulated(earlier, others);
+            if (Trouble.in(without).isWithin(Trouble.in(after))) {
+                needed = others;
+                after = without;
+            }
+        }
+        boolean fencesMore = !nodes(before, _ -> true).containsAll(nodes(after, _ -> true));
+        if (needed.isEmpty() || fencesMore || !Trouble.in(after).isWithin(Trouble.in(before))) {
+            return List.of();
+        }
+        steps.add(condition + instructions(needed) + " Simulated result: " + result(before, after));
+        return needed;
+    }
+
+    private FoundState simulated(List<Intervention> earlier, List<Intervention> later) {
+        if (earlier.isEmpty() && later.isEmpty()) {
+            return found;
+        }
+        Elements elements = facts.asWritten().elements();
+        Status status = (Status) facts.observed().orElseThrow();
+        for (Intervention each : Stream.concat(earlier.stream(), later.stream()).toList()) {
+            elements = each.configuration().apply(elements);
+            status = each.status().apply(status);
+        }
+        return FoundState.of(Facts.of(facts.asWritten().withElements(elements), Optional.of(status))).orElseThrow();
+    }
+
+    private static String instructions(List<Intervention> interventions) {
+        List<String> sentences = new ArrayList<>();
+        for (List<Intervention> alike : Groups.of(interventions, Intervention::instruction)) {
+            sentences.add(alike.getFirst().instruction().replace("%s", Names.listed(alike.stream().map(Intervention::object).toList())));
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String result(FoundState before, FoundState after) {
+        List<String> sentences = new ArrayList<>();
+        if (after.hasQuorum() && !before.hasQuorum()) {
+            sentences.add("Quorum returns.");
+        }
+        List<String> spared = nodes(before, each -> after.fencing(each.node()).isEmpty());
+        if (!spared.isEmpty()) {
+            sentences.add("%s %s no fencing.".formatted(Ranges.of(spared), Count.form(spared.size(), "needs", "need")));
+        }
+        after.recovery().text().ifPresent(sentences::add);
+        return sentences.isEmpty() ? "Nothing stops or moves." : String.join(" ", sentences);
+    }
+
+    /// A guest node goes down with its host, and a node that is only queued is fenced once the others are confirmed.
+    private void addLastResort() {
+        Predicate<PendingFencing> isStuck = each -> !each.canSucceed() && !each.isQueued();
+        List<String> hosts = nodes(found, isStuck.and(each -> each.target().kind() != Node.Kind.GUEST));
+        List<String> stuck = hosts.isEmpty() ? nodes(found, isStuck) : hosts;
+        if (!found.hasQuorum()) {
+            steps.add("Restore quorum before you power off a node or confirm its fencing. "
+                    + "The other nodes may have quorum and run the services.");
+        } else if (!stuck.isEmpty()) {
+            if (steps.isEmpty()) {
+                steps.add("Find out what still runs on %s. No setting or repair that Quorate has simulated ends the unclean state."
+                        .formatted(Ranges.all(stuck)));
+            }
+            String confirmation = " Only when a node is certainly off, run %s."
+                    .formatted(commands.confirmFencing(stuck.size() == 1 ? stuck.getFirst() : "NODE"));
+            steps.add("Last resort, for a node that stays unclean: %s %s manually.%s".formatted(
+                    hosts.isEmpty() ? "Stop the VM or container of" : "Power off", Ranges.all(stuck),
+                    facts.fencing().isEnabled() ? confirmation : ""));
+        }
+    }
+
+    private static List<String> unpromoted(FoundState state) {
+        List<String> promoted = state.recovery().actions().getOrDefault(RecoveryOutlook.Action.PROMOTE, List.of());
+        return state.withoutPrimary().stream().filter(name -> !promoted.contains(name)).toList();
+    }
+
+    private static List<String> nodes(FoundState state, Predicate<PendingFencing> which) {
+        return state.fencing().stream().filter(which).map(PendingFencing::node).toList();
+    }
+}
