@@ -23,7 +23,9 @@ final class RackNames {
     private static final Pattern HEIGHT_UNIT = Pattern.compile("(?i)(?<=\\w)[ /,:(-]{1,3}(?:R?U|HE) ?\\d{1,2}(?: ?[-–] ?U?\\d{1,2})?\\)?$");
     /// Below the header `Rack / U`, the position needs no letter.
     private static final Pattern POSITION = Pattern.compile("(?i)(?<=\\w)(?: ?[/,:] ?U?|[ -]U)\\d{1,2}(?:[-–]U?\\d{1,2})?$");
+    private static final Pattern WORD_OR_NUMBER = Pattern.compile("\\p{L}+|\\p{N}+");
 
+    private final Map<List<String>, String> bySpelling = new HashMap<>();
     private final Pattern suffix;
     private final int rackAt;
     private final List<Integer> placeColumns;
@@ -57,6 +59,7 @@ final class RackNames {
             }
         });
         topology.all(Rack.class).forEach(rack -> repeated.remove(CellValues.nameKey(rack.name())));
+        topology.all(Rack.class).forEach(rack -> bySpelling.putIfAbsent(spelling(rack.name()), rack.name()));
     }
 
     String of(Line row, SheetProblems problems) {
@@ -64,11 +67,22 @@ final class RackNames {
         if (!name.equals(row.cell(rackAt))) {
             problems.add(Severity.INFO, row, rackAt, "The position in the rack is ignored.");
         }
+        String similar = bySpelling.computeIfAbsent(spelling(name), _ -> name);
+        if (!CellValues.isSameName(similar, name) && topology.named(Rack.class, name).isEmpty()) {
+            problems.note(Severity.WARNING, row, rackAt,
+                    "is imported as another rack than%s. If they are one rack, use one spelling.".formatted(problems.quoted(List.of(
+                            similar))));
+        }
         if (!repeated.contains(CellValues.nameKey(name))) {
             return name;
         }
         problems.add(Severity.WARNING, row, rackAt, "Several sites or rooms have a rack of this name. Each rack is named after its place.");
         return (place(row) + " " + name).strip();
+    }
+
+    /// Returns the words and numbers of a name, without separators and leading zeros.
+    private static List<String> spelling(String name) {
+        return WORD_OR_NUMBER.matcher(CellValues.nameKey(name)).results().map(part -> part.group().replaceFirst("^0+(?=.)", "")).toList();
     }
 
     private String ownName(Line row) {

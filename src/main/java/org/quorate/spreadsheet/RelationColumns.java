@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.compose.hosts.CellValues;
@@ -150,9 +149,12 @@ final class RelationColumns {
 
     /// Below the header `Pair`, a cell has either the other node or a label that both nodes share.
     private boolean namesPartners(int at) {
-        Set<String> names = names(machines.namePosition()).collect(Collectors.toSet());
-        List<String> values = names(at).toList();
-        return values.stream().anyMatch(names::contains) && Set.copyOf(values).size() * 2 > values.size();
+        // A sheet with more machines is refused. A column with over two names for each machine lists groups.
+        List<String> listed = names(machines.namePosition()).limit(Sheet.MOST_ROWS).toList();
+        Set<String> names = Set.copyOf(listed);
+        int most = 2 * listed.size();
+        List<String> values = names(at).limit(most + 1L).toList();
+        return values.size() <= most && values.stream().anyMatch(names::contains) && Set.copyOf(values).size() * 2 > values.size();
     }
 
     /// The uplink of a host is its switch.
@@ -173,7 +175,7 @@ final class RelationColumns {
     }
 
     private Stream<String> names(int at) {
-        return values(at).flatMap(text -> NameRanges.listOrItems(text).stream()).limit(Sheet.MOST_ROWS).map(CellValues::nameKey);
+        return values(at).flatMap(text -> NameRanges.listOrItems(text).stream()).map(CellValues::nameKey);
     }
 
     private Stream<String> values(int at) {

@@ -84,6 +84,27 @@ class RelationsTest {
         assertThat(result.problems()).isEmpty();
     }
 
+    @Test
+    void allRowsDecideWhetherAColumnNamesPartners() throws Exception {
+        StringBuilder csv = new StringBuilder("Host,Role,Pair\n");
+        for (int row = 0; row < 3000; row++) {
+            csv.append("n%d,remote,n%d n%d\n".formatted(row, row % 1500, row % 1500 + 1500));
+        }
+        byte[] file = csv.toString().getBytes(StandardCharsets.UTF_8);
+        Sheet sheet = Spreadsheet.read("file", new ByteArrayInputStream(file), Set.of()).sheets().getFirst();
+
+        assertThat(ColumnMapping.of(sheet).targets().getLast()).isEqualTo(Target.PAIR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Rack 1,Rack1,true", "Rack 1,Rack_1,true", "Rack 1,rack-01,true", "Rack 1,RACK 1,false", "R1-11,R11-1,false",
+            "R1,R10,false"})
+    void similarNamesOfRacksGetAWarning(String one, String other, boolean warns) throws Exception {
+        SheetImport result = Imports.of("Host,Rack\na,%s\nb,%s\n".formatted(one, other));
+
+        assertThat(messages(result).stream().anyMatch(message -> message.contains("another rack than \"" + one))).isEqualTo(warns);
+    }
+
     private static String labels(SheetImport result) {
         Facts facts = Facts.of(result.design().topology());
         return facts.nodes().all().stream().map(Node::name).sorted()
