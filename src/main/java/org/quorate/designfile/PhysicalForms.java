@@ -4,7 +4,9 @@ import org.quorate.designfile.form.CheckedForm;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
 import org.quorate.designfile.form.Forms;
+import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.form.RecordForm;
+import org.quorate.designfile.yaml.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -22,6 +24,7 @@ import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.NameRanges;
 
 /// The things in the machine room.
 final class PhysicalForms {
@@ -130,13 +133,20 @@ final class PhysicalForms {
             Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),
                     "The rack or site where the storage is located, or, since format version 4, the host or VM that serves it."),
             Field.optional("protocol", Forms.TEXT, "The protocol, such as iSCSI, FC or NFS."),
-            Field.list("luns", LUN, "The volumes."),
+            Field.list("luns", new CheckedForm<>(LUN, PhysicalForms::refuseRange), "The volumes."),
             SUPPLIES, PORTS);
 
     static final RecordForm<Note> NOTE = RecordForm.element(Note.class, "name", "A note on the diagram. It does not affect the cluster.",
             Field.withDefault("text", Forms.TEXT, "", "The text of the note."));
 
     private PhysicalForms() {
+    }
+
+    /// Without `{n}`, the name may be that of one volume in a saved file.
+    private static void refuseRange(SharedStorage.Lun volume, Node at, Reading reading) {
+        if (NameRanges.occurIn(volume.name()) && volume.device().filter(path -> path.contains("{n")).isPresent()) {
+            reading.problem(at, "A list of volumes cannot have a range. Write one item for each volume.");
+        }
     }
 
     /// A reference to another object of the same kind.
