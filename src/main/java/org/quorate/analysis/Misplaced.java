@@ -37,6 +37,10 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     private static final Map<String, String> OF_CLONES = Map.of("notify", "false", "interleave", "false", "promotable", "false",
             "clone-max", "", "clone-min", "0", "clone-node-max", "1", "promoted-max", "1", "promoted-node-max", "1");
 
+    public boolean isParameter() {
+        return stands.startsWith(PARAMETERS);
+    }
+
     /// Among the defaults and in corosync.conf.
     public static Stream<Misplaced> inCluster(Cluster cluster) {
         Predicate<String> property = name -> OptionCatalogue.CLUSTER_PROPERTIES.find(name).isPresent() && cluster.property(name).isEmpty();

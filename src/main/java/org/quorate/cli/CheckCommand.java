@@ -25,6 +25,7 @@ import org.quorate.export.cib.CibElements;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
+import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
@@ -159,13 +160,24 @@ final class CheckCommand implements Callable<Integer> {
             check = check.withFixesTried(design.hasStatus() ? design.factsWithStatus(check.design()) : check.facts());
         }
         boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
-        // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
-        boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(log::mayLackChanges)
-                && (isBuilt || !check.design().topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
-        Optional<DesignCheck> whole = mayBeAll && (grouped || isBuilt) ? check.ifNothingElse() : Optional.empty();
+        Checked.Condition condition = isBuilt ? Checked.Condition.BUILDS_ALL : Checked.Condition.SHOWS_ALL;
+        Optional<DesignCheck> whole = Optional.empty();
+        if (design.files().stream().map(NamedText::name).anyMatch(log::mayLackChanges)) {
+            condition = Checked.Condition.SKIPPED_LINES;
+            DesignCheck read = DesignCheck.of(check.checker(), assuming.in(Importer.withoutUnreadLines(design.files())));
+            whole = Optional.of(check.furtherIn(ifWhole(read, isBuilt).orElse(read).design()));
+        } else if (grouped || isBuilt) {
+            whole = ifWhole(check, isBuilt);
+        }
         Assessment assessment = check.assess(GoalScope.REQUIRED);
         return new Checked(design.name(), assessment, design.places(), grouped ? assessment.causes() : List.of(), verdicts(check.design()),
-                whole.map(each -> ifNothingElse(each, design)), isBuilt, events -> replay(design.name(), events));
+                whole.map(each -> ifNothingElse(each, design)), condition, events -> replay(design.name(), events));
+    }
+
+    /// `pcs config` omits node attributes even if there are some.
+    private static Optional<DesignCheck> ifWhole(DesignCheck check, boolean isBuilt) {
+        boolean mayBeAll = isBuilt || !check.design().topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES));
+        return mayBeAll ? check.ifNothingElse() : Optional.empty();
     }
 
     private static DesignCheck withLines(DesignCheck check, DesignFiles.Named design) {
@@ -199,7 +211,8 @@ final class CheckCommand implements Callable<Integer> {
 
     private static Checked ifNothingElse(DesignCheck whole, DesignFiles.Named design) {
         Assessment more = withLines(whole, design).assess(GoalScope.NONE);
-        return new Checked(design.name(), more, design.places(), more.causes(), List.of(), Optional.empty(), false, _ -> Optional.empty());
+        return new Checked(design.name(), more, design.places(), more.causes(), List.of(), Optional.empty(), Checked.Condition.SHOWS_ALL,
+                _ -> Optional.empty());
     }
 
     private List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {

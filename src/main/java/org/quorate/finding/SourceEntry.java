@@ -11,10 +11,12 @@ public record SourceEntry(Owner owner, String option, String value, String file,
 
         public static final Owner CLUSTER = new Owner(Kind.CLUSTER, "");
         public static final Owner QUORUM_DEVICE = new Owner(Kind.QUORUM_DEVICE, "");
+        /// Owns the first line of each command whose names pcs validates.
+        public static final Owner VALIDATED_COMMAND = new Owner(Kind.COMMAND, "");
     }
 
     /// Separates the name spaces of a cluster's files.
-    public enum Kind { CLUSTER, NODE, CIB_OBJECT, QUORUM_DEVICE }
+    public enum Kind { CLUSTER, NODE, CIB_OBJECT, QUORUM_DEVICE, COMMAND }
 
     public static SourceEntry start(Owner owner, String file, int line) {
         return new SourceEntry(owner, "", "", file, line);

@@ -51,5 +51,7 @@ public enum Trait {
     /// An earlier version of the design missed this goal, and the window is checking it again. No rule reports such a finding.
     PENDING,
     /// The first object can run in only one place. Such findings about one resource are listed together.
-    ONE_PLACE
+    ONE_PLACE,
+    /// pcs sets the name only with `--force`. In a command without that flag, a warning becomes an error.
+    NEEDS_PCS_FORCE
 }

@@ -56,6 +56,15 @@ public final class Importer {
 
     /// @param partly whether lines that are not understood are left out; else they are an error
     public static Imported read(List<NamedText> files, boolean keepSecrets, boolean partly) throws UnusableFileException {
+        return read(files, keepSecrets, partly ? UnreadLines.UNKNOWN_EFFECT : UnreadLines.REFUSED);
+    }
+
+    /// Returns the design if the lines that are not understood change nothing.
+    public static Design withoutUnreadLines(List<NamedText> files) throws UnusableFileException {
+        return read(files, false, UnreadLines.NO_EFFECT).design();
+    }
+
+    private static Imported read(List<NamedText> files, boolean keepSecrets, UnreadLines unread) throws UnusableFileException {
         Optional<CibParts> cib = Optional.empty();
         Optional<CorosyncParts> corosync = Optional.empty();
         List<NamedText> listings = new ArrayList<>();
@@ -77,7 +86,7 @@ public final class Importer {
                     refuseSecond(file, corosync.isPresent(), "corosync.conf");
                     String conf = file.text();
                     if (ClusterConfig.is(conf)) {
-                        Listing listing = listing(List.of(file), List.of(), partly);
+                        Listing listing = listing(List.of(file), List.of(), unread);
                         told.addAll(listing.problems());
                         omittedLines = omittedLines.plus(listing.omittedLines());
                         conf = listing.corosync();
@@ -98,7 +107,7 @@ public final class Importer {
         Optional<Form> form = cib.map(_ -> Form.CIB).or(() -> used.stream().findFirst().map(file -> Form.of(file.text())));
         if (!used.isEmpty()) {
             String name = used.getFirst().name();
-            Listing listing = listing(used, corosync.map(UnnamedNodes::withDerivedIds).orElse(List.of()), partly);
+            Listing listing = listing(used, corosync.map(UnnamedNodes::withDerivedIds).orElse(List.of()), unread);
             told.addAll(listing.problems());
             omittedLines = omittedLines.plus(listing.omittedLines());
             positions.addFirst(listing.positions());
@@ -149,9 +158,9 @@ public final class Importer {
     }
 
     /// The readers of text recurse as deep as the text is nested: in groups, indentation, brackets or YAML aliases.
-    private static Listing listing(List<NamedText> files, List<ClusterNode> members, boolean partly) throws UnusableFileException {
+    private static Listing listing(List<NamedText> files, List<ClusterNode> members, UnreadLines unread) throws UnusableFileException {
         try {
-            return Listing.of(files, members, partly);
+            return Listing.of(files, members, unread);
         } catch (StackOverflowError tooDeep) {
             throw unusable(files.getFirst(), "The configuration is nested too deeply or contains itself. Check its groups, rules and aliases.");
         }

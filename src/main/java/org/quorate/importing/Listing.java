@@ -44,7 +44,7 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
     /// @param files   of one form: the outputs of several commands say together what one of all would
     /// @param members of corosync.conf, which has the ids of the nodes
     /// @throws UnusableFileException if a line is not understood, unless that may be
-    static Listing of(List<NamedText> files, List<ClusterNode> members, boolean partly) throws UnusableFileException {
+    static Listing of(List<NamedText> files, List<ClusterNode> members, UnreadLines unread) throws UnusableFileException {
         Form form = Form.of(files.getFirst().text());
         String text = files.stream().map(file -> InventoryText.asYaml(file.text()).lines().collect(Collectors.joining("\n")))
                 .collect(Collectors.joining(form == Form.HA_CLUSTER ? "\n---\n" : "\n\n"));
@@ -52,10 +52,13 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
         draft.lines().close(text.lines().toList());
         List<FileProblem> problems = draft.problems().stream().map(problem -> placed(problem, files)).toList();
         Optional<FileProblem> error = problems.stream().filter(problem -> problem.severity() == Severity.ERROR).findFirst();
-        if (!partly && error.isPresent()) {
+        if (unread == UnreadLines.REFUSED && error.isPresent()) {
             throw new UnreadLinesException(error.get().file(), problems);
         }
-        draft.forgetUncertain(text.lines().toList());
+        if (unread != UnreadLines.NO_EFFECT) {
+            draft.forgetUncertain(text.lines().toList());
+        }
+        draft.forgetEditedFiles();
         Map<String, String> ids = new HashMap<>();
         members.forEach(node -> node.nodeId().ifPresent(id -> ids.put(node.name(), id)));
         Optional<FileProblem> pairing = UnnamedNodes.pair(draft, members).map(problem -> problem.in(files.getFirst().name()));
@@ -138,7 +141,8 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
     private static String unsaid(Form form) {
         return switch (form) {
             case SECTIONS -> "The input has only sections of a CIB. For the complete CIB, run 'cibadmin --query'.";
-            case PCS_STATUS -> "The input is cluster status, not configuration. Only node, resource and agent names are imported.";
+            case PCS_STATUS -> "The input is cluster status, not configuration. Only node, resource and agent names are imported. "
+                    + "Where the resources run is ignored.";
             case PCS_COMMANDS -> "The commands were imported, not run.";
             case PCS -> "'pcs config' omits ACLs, templates, node attributes, node utilization "
                     + "and a resource's second attribute set. Import the CIB to include them.";

@@ -12,6 +12,7 @@ import org.quorate.finding.FindingTarget;
 import org.quorate.finding.SourceEntry;
 import org.quorate.finding.SourceEntry.Kind;
 import org.quorate.finding.SourceEntry.Owner;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.PhysicalElement;
@@ -35,6 +36,12 @@ public final class SourcePositions {
     /// Returns the finding's option, else the start of its first subject that is in a file.
     public Optional<SourceEntry> of(Finding finding) {
         return best(finding).findFirst().or(() -> subjects(finding).flatMap(List::stream).filter(SourceEntry::isStart).findFirst());
+    }
+
+    /// Whether the finding concerns a name in a command that pcs refuses for it.
+    public boolean isRefusedByPcs(Finding finding) {
+        return finding.has(Trait.NEEDS_PCS_FORCE) && of(finding).filter(entry -> entries(Owner.VALIDATED_COMMAND)
+                .contains(SourceEntry.start(Owner.VALIDATED_COMMAND, entry.file(), entry.line()))).isPresent();
     }
 
     /// Returns each entry that has both the option and the value of the finding.

@@ -80,8 +80,13 @@ public final class DesignCheck implements CheckedDesign {
                 || ofRules().unjudged().stream().noneMatch(CheckResult.Unjudged::ofFile)) {
             return Optional.empty();
         }
-        DesignCheck check = of(checker, whole);
-        return Optional.of(check.reporting(check.ofRules().beyond(ofRules())));
+        return Optional.of(furtherIn(whole));
+    }
+
+    /// Returns a check that reports the further findings of a design that knows more than this one.
+    public DesignCheck furtherIn(Design assumed) {
+        DesignCheck check = of(checker, assumed);
+        return check.reporting(check.ofRules().beyond(ofRules()));
     }
 
     @Override

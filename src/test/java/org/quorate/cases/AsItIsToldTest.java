@@ -166,7 +166,7 @@ class AsItIsToldTest {
                 pcs resource create db ocf:heartbeat:Dummy
                 pcs constraint colocation add ip with db
                 pcs resource create ip ocf:heartbeat:Dummy
-                """, "check", "-").err()).contains(":2: pcs refuses this command: ip is created later");
+                """, "check", "-").err()).contains(":2: Cannot apply 'pcs constraint colocation add': no earlier command creates ip");
     }
 
     @Test
@@ -181,7 +181,7 @@ class AsItIsToldTest {
 
     @Test
     void aStatusHasItsNodesWithAndWithoutIds() {
-        assertThat(SimulateAnswer.typing("""
+        String design = Answer.typing("""
                 Current DC: b (2) - partition with quorum
                 Node a (1): UNCLEAN (offline)
                 Online: [ b c ]
@@ -191,7 +191,8 @@ class AsItIsToldTest {
                  ip (ocf::heartbeat:IPaddr2): Started a
 
                 Daemon Status:
-                """).partitions()).containsExactly("[a, b, c] 3/2 quorate");
+                """, "import", "-", "-o", "-").out();
+        assertThat(SimulateAnswer.typing(design).partitions()).containsExactly("[a, b, c] 3/2 quorate");
     }
 
     @Test

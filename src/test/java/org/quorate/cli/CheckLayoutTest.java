@@ -86,7 +86,8 @@ class CheckLayoutTest {
 
     @Test
     void noticesTakeAtMostThreeLines() {
-        String input = "# comment\nsystemctl start pcsd\n./one\n./two\npcs resource create app ocf:shop:app\n";
+        String input = "# comment\nsystemctl start pcsd\n./one\n./two\npcs resource create app ocf:shop:app\n"
+                + "pcs stonith create fence fence_xvm\n";
         Answer brief = Answer.shown(Display.PLAIN, input, "check", "-", "--partly");
         assertThat(brief.out().lines().findFirst()).contains("Check incomplete: 0 errors, 0 warnings");
         assertThat((brief.out() + brief.err()).lines().skip(1).filter(line -> !line.isEmpty())).hasSize(3);

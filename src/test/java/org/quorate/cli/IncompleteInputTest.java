@@ -2,10 +2,15 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +20,7 @@ class IncompleteInputTest {
 
     private static final Path LISTING = Path.of("src/test/resources/importing/pasted/pcs-config-hides-node-attributes.txt");
     private static final String CONF = LISTING.resolveSibling("corosync.conf").toString();
+    private static final String CONDITION = "If the skipped lines change nothing";
     private static final String COMMANDS = """
             pcs cluster setup shop n1 n2
             pcs property set stonith-enabled=false
@@ -22,16 +28,58 @@ class IncompleteInputTest {
             """;
 
     @Test
-    void aSkippedLineIsAnnouncedFirstAndCausesNoFinding() {
+    void aSkippedLineIsAnnouncedFirstAndMakesTheFindingsConditional() {
         String text = COMMANDS + "pcs property set stonith-enabled=$FENCING\n";
         Answer check = Answer.typing(text, "check", "-", "--partly");
 
         assertThat(Answer.typing(COMMANDS, "check", "-", "--partly").out()).contains("FEN-01").doesNotContain("INCOMPLETE");
-        assertThat(check.out()).startsWith("Check incomplete: ").contains("--partly skipped 1 line.")
-                .doesNotContain(": error ", "Fix:", "fix:");
+        assertThat(check.out()).startsWith("Check incomplete: ").contains("--partly skipped 1 line.");
+        assertThat(unconditional(check.out())).doesNotContain(": error ", "Fix:", "fix:");
+        assertThat(check.out()).contains("FEN-01");
+        assertThat(check.code()).isZero();
         assertThat(Answer.typing(text, "import", "-", "--partly", "-o", "-").err()).startsWith("INCOMPLETE");
         assertThat(Answer.typing(text, "simulate", "-", "--partly").out()).startsWith("INCOMPLETE");
         assertThat(Answer.typing(text, "check", "-", "--partly", "--format", "json").out()).containsPattern("\"incomplete\" ?: \"--partly");
+    }
+
+    private static String unconditional(String output) {
+        return output.split(CONDITION, 2)[0];
+    }
+
+    @Test
+    void aFindingThatDependsOnASkippedLineChangesNoExitCode() throws IOException {
+        String script = Files.readString(Path.of("src/test/resources/cases/paste/01-partly.sh"));
+        Answer check = Answer.typing(script, "check", "-", "--partly", "--fail-on", "info");
+
+        assertThat(check.out()).startsWith("Check incomplete: ").containsSubsequence("possible finding", CONDITION, "error FEN-03");
+        assertThat(check.code()).isZero();
+        assertThat(Answer.typing(script, "check", "-", "--partly", "--assume", "rest=none").out()).contains("error FEN-03");
+        assertThat(Answer.typing(script.replace("make smoke-test", ""), "check", "-", "--partly").code()).isEqualTo(1);
+    }
+
+    /// The scripts are random parts of a faulty one.
+    @Test
+    void aSkippedLineHidesNoFindingAndAddsNone() throws IOException {
+        List<String> commands = List.of("pcs property set no-quorum-policy=ignore", "pcs property set stonith-enabled=false",
+                "pcs stonith create f fence_xvm pcmk_host_list=n1", "pcs resource create a IPaddr2 ip=10.0.0.9",
+                "pcs resource create b IPaddr2 ip=10.0.0.9", "pcs resource create www apache", "pcs quorum update wait_for_all=0");
+        List<String> skipped = List.of("make test", "pcs property set no-quorum-policy=$POLICY", "pcs constraint order a before b",
+                "pcs resource create c Dummy op monitor nic=eth1", "source settings.sh");
+        Random random = new Random(1);
+        for (int i = 0; i < 20; i++) {
+            List<String> lines = new ArrayList<>(List.of("#!/bin/sh", "pcs cluster setup shop n1 n2", "pcs resource create db Dummy"));
+            commands.stream().filter(_ -> random.nextBoolean()).forEach(lines::add);
+            List<String> expected = allFindings(lines);
+            lines.add(1 + random.nextInt(lines.size()), skipped.get(random.nextInt(skipped.size())));
+
+            assertThat(allFindings(lines)).as("%s", lines).containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    private static List<String> allFindings(List<String> lines) throws IOException {
+        JsonNode json = new ObjectMapper().readTree(Answer.typing(String.join("\n", lines), "check", "-", "--partly", "--format", "json")
+                .out());
+        return Stream.of("findings", "ifNothingElse").flatMap(field -> json.path(field).findValuesAsText("message").stream()).toList();
     }
 
     @Test
@@ -79,11 +127,12 @@ class IncompleteInputTest {
             monitor interval=5s                                  # false
             utilization cpu=2                                    # false
             """)
-    void aSkippedLineDisablesRulesOnlyIfItCanChangeTheCluster(String line, boolean isHarmless) {
+    void aSkippedLineMakesFindingsConditionalOnlyIfItCanChangeTheCluster(String line, boolean isHarmless) {
         String known = COMMANDS + "pcs resource create a IPaddr2 ip=10.0.0.9\npcs resource create b IPaddr2 ip=10.0.0.9\n";
         String out = Answer.typing("#!/bin/sh\n" + known + line + "\n", "check", "-", "--partly").out();
-        assertThat(out.contains("error RES-25")).isEqualTo(isHarmless);
-        assertThat(out.contains("rules skipped")).isEqualTo(!isHarmless);
+        assertThat(out).contains("error RES-25");
+        assertThat(unconditional(out).contains("error RES-25")).isEqualTo(isHarmless);
+        assertThat(out.contains(CONDITION)).isEqualTo(!isHarmless);
     }
 
     @ParameterizedTest
@@ -98,11 +147,11 @@ class IncompleteInputTest {
             pcs -f work.xml resource delete $OLD   # false
             """)
     void theSetupEndsTheEffectOfASkippedLineThatLeavesNothingBehind(String line, boolean runsRules) {
-        String before = Answer.typing("#!/bin/sh\n" + line + "\n" + COMMANDS, "check", "-", "--partly").out();
-        String after = Answer.typing("#!/bin/sh\n" + COMMANDS + line + "\n", "check", "-", "--partly").out();
+        String before = Answer.typing("#!/bin/sh\n" + line + "\n" + COMMANDS, "check", "-", "--partly", "--verbose").out();
+        String after = Answer.typing("#!/bin/sh\n" + COMMANDS + line + "\n", "check", "-", "--partly", "--verbose").out();
 
-        assertThat(before.contains("rules skipped")).isEqualTo(!runsRules);
-        assertThat(after).contains("INCOMPLETE", "rules skipped");
+        assertThat(before.contains(CONDITION)).isEqualTo(!runsRules);
+        assertThat(after).contains("INCOMPLETE", CONDITION);
     }
 
     @Test

@@ -196,17 +196,20 @@ public final class CheckText {
         List<String> parts = design.design().topology().cluster().unknown().stream()
                 .filter(part -> part.steers() && !whole.design().topology().cluster().unknown().contains(part)).map(ClusterPart::words)
                 .toList();
-        if (!parts.isEmpty() && out.isVerbose()) {
+        String conclusion = whole.causes().isEmpty() ? "there are no more findings." : introduction;
+        if (design.condition() == Checked.Condition.SKIPPED_LINES && (out.isVerbose() || !whole.causes().isEmpty())) {
+            out.paragraph();
+            out.line("If the skipped lines change nothing and the cluster has nothing else, " + conclusion);
+        } else if (!parts.isEmpty() && out.isVerbose()) {
             out.paragraph();
             out.line("The cluster may have %s that the input does not show.".formatted(Names.listed(parts)));
-            out.line("If it has nothing else (--assume rest=none), "
-                    + (whole.causes().isEmpty() ? "there are no more findings." : introduction));
+            out.line("If it has nothing else (--assume rest=none), " + conclusion);
         } else if (!whole.causes().isEmpty()) {
             out.paragraph();
             out.line("If the input shows the whole cluster (--assume rest=none), " + introduction);
         }
         new FindingsText(whole, out).print();
-        if (!whole.causes().isEmpty()) {
+        if (!whole.causes().isEmpty() && design.condition() != Checked.Condition.SKIPPED_LINES) {
             out.line(Style.DIM, "Only check, fix, simulate and sweep accept --assume.");
         }
     }

@@ -27,10 +27,19 @@ import org.quorate.simulate.goal.GoalMatrix;
 /// @param causes   the findings, by what is to be corrected
 /// @param verdicts what the real tools said, if they were asked
 /// @param ifNothingElse where the files give a part of a cluster: what more is found if that part is all of it
-/// @param isBuilt  whether the files build the cluster, so that they fail by what they leave out, too
+/// @param condition under which those further findings apply
 /// @param replay   returns the `simulate` command for this design with some arguments, if the shell can quote them
 public record Checked(String name, Assessment assessment, Location.Finder places, List<Cause> causes, List<ToolVerdict> verdicts,
-                      Optional<Checked> ifNothingElse, boolean isBuilt, Function<List<String>, Optional<String>> replay) {
+                      Optional<Checked> ifNothingElse, Condition condition, Function<List<String>, Optional<String>> replay) {
+
+    public enum Condition {
+        /// The files show the whole cluster.
+        SHOWS_ALL,
+        /// The files build the whole cluster. Only such files fail by what they leave out.
+        BUILDS_ALL,
+        /// The lines that `--partly` skipped change nothing, and the cluster has nothing else.
+        SKIPPED_LINES
+    }
 
     public Design design() {
         return assessment.check().design();
@@ -59,7 +68,7 @@ public record Checked(String name, Assessment assessment, Location.Finder places
 
     /// The findings that decide the exit code, each with the condition on which it holds.
     List<Finding> deciding() {
-        return Stream.concat(result().findings().stream(), ifNothingElse.filter(_ -> isBuilt).stream()
+        return Stream.concat(result().findings().stream(), ifNothingElse.filter(_ -> condition == Condition.BUILDS_ALL).stream()
                 .flatMap(whole -> whole.result().findings().stream()).filter(each -> !isExpectedOfFragment(each))
                 .map(each -> each.withMessage(each.message() + " (Applies if the cluster has nothing else.)")))
                 .toList();

@@ -1,12 +1,15 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingTarget;
+import org.quorate.finding.Severity;
 import org.quorate.finding.SourceEntry;
 import org.quorate.importing.SourcePositions;
 import org.quorate.rules.CheckResult;
@@ -24,7 +27,15 @@ public record ImportedLines(SourcePositions positions) implements Location.Finde
 
     @Override
     public CheckResult withLines(CheckResult result) {
-        return new CheckResult(result.findings().stream().map(this::withLines).toList(), result.muted(), result.unjudged());
+        Stream<Finding> findings = result.findings().stream().map(this::withLines).map(this::withVerdictOfPcs);
+        return new CheckResult(findings.sorted(Comparator.comparing(Finding::severity)).toList(), result.muted(), result.unjudged());
+    }
+
+    private Finding withVerdictOfPcs(Finding finding) {
+        if (finding.severity() != Severity.WARNING || !positions.isRefusedByPcs(finding)) {
+            return finding;
+        }
+        return finding.withSeverity(Severity.ERROR).withMessage(finding.message() + " pcs refuses the command.");
     }
 
     private Finding withLines(Finding finding) {

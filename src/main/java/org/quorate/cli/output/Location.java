@@ -15,7 +15,8 @@ public record Location(String file, int line, int column) {
         /// @return empty where it is not known, and where it is not in any file
         Optional<Location> of(Finding finding);
 
-        /// Adds the other lines to each finding whose faulty value occurs several times.
+        /// Adds the other lines to each finding whose faulty value occurs several times, and makes errors of those
+        /// for which pcs refuses a command.
         default CheckResult withLines(CheckResult result) {
             return result;
         }

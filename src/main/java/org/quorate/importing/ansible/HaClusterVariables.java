@@ -102,7 +102,7 @@ public final class HaClusterVariables {
                 draft.corosync(members.corosyncConf(draft.name(), draft.sbd()));
             }
         });
-        new RoleTasks(playbook, usage).run(members, draft);
+        new RoleTasks(playbook, usage, Playbook.hasPlay(documents.roots())).run(members, draft);
         if (!scopes.isEmpty() && scopes.getFirst().stream().anyMatch(VariableFile::isVault)) {
             UnreadSources.markUnknownParts(playbook, draft);
         }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,23 +64,21 @@ final class Members {
         String type = transport.get("type").exists() ? transport.get("type").text() : "knet";
         conf.totem(Map.of("cluster_name", clusterName));
         conf.totem(Map.of("transport", type));
-        conf.totem(transport.get("options").options());
-        conf.compression(transport.get("compression").options());
-        if (type.equals("knet")) {
-            // the defaults of pcs
-            conf.crypto(new TreeMap<>(Map.of("cipher", "aes256", "hash", "sha256")));
-        }
-        conf.crypto(transport.get("crypto").options());
-        conf.totem(totem.get("options").options());
-        List<Map<String, String>> links = transport.get("links").items().stream().map(Variable::options).toList();
+        conf.totem(transport.get("options").pcsOptions("transport"));
+        conf.compression(transport.get("compression").pcsOptions("compression"));
+        conf.crypto(CorosyncDraft.cryptoOfSetup(type, transport.get("crypto").pcsOptions("crypto")));
+        conf.totem(totem.get("options").pcsOptions("totem"));
+        List<Map<String, String>> links = transport.get("links").items().stream().map(link -> link.pcsOptions("link")).toList();
         Iterator<String> freeNumbers = IntStream.iterate(0, number -> number + 1).mapToObj(Integer::toString)
                 .filter(number -> links.stream().noneMatch(link -> number.equals(link.get("linknumber")))).iterator();
         links.forEach(link -> conf.link(link.containsKey("linknumber") ? "" : freeNumbers.next(), link));
-        conf.quorum(quorum.get("options").options());
+        conf.quorum(quorum.get("options").pcsOptions("quorum"));
         Variable device = quorum.get("device");
         if (device.exists()) {
-            conf.device(device.get("model").exists() ? device.get("model").text() : "net", device.get("generic_options").options(),
-                    device.get("model_options").options(), device.get("heuristics_options").options());
+            String model = device.get("model").exists() ? device.get("model").text() : "net";
+            conf.device(model, device.get("generic_options").pcsOptions("device"),
+                    device.get("model_options").pcsOptions(model, "pcs-address"),
+                    device.get("heuristics_options").pcsOptions("heuristics"));
         }
         if (!nodes.isEmpty() && sbd.filter(settings -> settings.disks().isEmpty()).isPresent()) {
             conf.breakTies();

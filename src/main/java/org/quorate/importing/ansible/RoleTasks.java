@@ -22,9 +22,11 @@ final class RoleTasks {
     private final PcsInterpreter pcs = PcsInterpreter.forWholeCib();
     private final Playbook playbook;
     private final Usage usage;
+    private final boolean hasPlay;
     private final Map<String, String> bundleOfPrimitive = new HashMap<>();
 
-    RoleTasks(Playbook playbook, Usage usage) {
+    RoleTasks(Playbook playbook, Usage usage, boolean hasPlay) {
+        this.hasPlay = hasPlay;
         this.playbook = playbook;
         this.usage = usage;
     }
@@ -64,12 +66,12 @@ final class RoleTasks {
                 () -> list.get().items().forEach(item -> usage.attempt(Set.of(affected), item, () -> task.accept(item))));
     }
 
-    /// Commands are forced, because the variables may be the export of a cluster that has such objects.
+    /// The role forces no command. Variables without a play may be the export of a cluster, whose objects exist.
     private void run(Variable source, Words command) {
         try {
-            pcs.apply(source.line(), command.flag("-fcib.xml").flag("--force").arguments());
+            pcs.apply(source.line(), (hasPlay ? command : command.flag("--force")).flag("-fcib.xml").arguments());
         } catch (Refusal refusal) {
-            throw source.error("pcs refuses the command that the role creates from this entry: %s.".formatted(refusal.reason()));
+            throw source.refused(refusal);
         }
     }
 

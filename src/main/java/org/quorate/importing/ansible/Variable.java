@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.cib.SecretPlaceholder;
+import org.quorate.importing.pcs.command.PcsOptions;
+import org.quorate.importing.pcs.command.Refusal;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
@@ -91,6 +93,21 @@ final class Variable {
         Map<String, String> options = new LinkedHashMap<>();
         items().forEach(option -> options.put(option.required("name").text(), option.get("value").text()));
         return options;
+    }
+
+    /// Like [#options()], for a section of [PcsOptions] that the role passes on to pcs.
+    Map<String, String> pcsOptions(String section, String... ofRole) {
+        Map<String, String> options = options();
+        options.keySet().removeAll(List.of(ofRole));
+        try {
+            return PcsOptions.checked(section, options);
+        } catch (Refusal refusal) {
+            throw refused(refusal);
+        }
+    }
+
+    UnreadableException refused(Refusal refusal) {
+        return error("pcs refuses the command that the role creates from this entry: %s.".formatted(refusal.reason()));
     }
 
     /// Reads `attrs` as `NAME=VALUE` words. A password, or a value that only Ansible knows, becomes a named secret.

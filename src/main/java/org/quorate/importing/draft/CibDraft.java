@@ -41,6 +41,7 @@ public final class CibDraft {
     private final Map<String, Part> resources = new HashMap<>();
     private final Set<ClusterPart> unknown = EnumSet.noneOf(ClusterPart.class);
     private final Map<String, String> newIds = new LinkedHashMap<>();
+    private final List<SourceEntry> validatedCommands = new ArrayList<>();
     private String name = "";
     private String corosync = "";
     private Optional<Sbd> sbd = Optional.empty();
@@ -115,6 +116,10 @@ public final class CibDraft {
         return lines;
     }
 
+    public void validatedByPcs(int line) {
+        validatedCommands.add(SourceEntry.start(SourceEntry.Owner.VALIDATED_COMMAND, "", line));
+    }
+
     /// Adds a line that is not understood.
     public void unread(int line, String text) {
         lines.notUnderstood(line, line, text, LineLedger.ALL_PARTS);
@@ -144,6 +149,10 @@ public final class CibDraft {
                 unknown.add(ClusterPart.PROPERTIES);
             });
         }
+    }
+
+    /// Drops the settings of each file that a command edits.
+    public void forgetEditedFiles() {
         if (lines.hasSkipped(SkipReason.EDITS_COROSYNC_CONF)) {
             corosync = "";
             unknown.add(ClusterPart.QUORUM_DEVICES);
@@ -190,7 +199,7 @@ public final class CibDraft {
     public List<SourceEntry> positions() {
         CibPositions positions = new CibPositions("");
         sections.values().forEach(section -> section.record(positions, 0));
-        return positions.entries();
+        return Stream.concat(positions.entries().stream(), validatedCommands.stream()).toList();
     }
 
     /// The schema that is taken for a configuration that names none.

@@ -3,6 +3,7 @@ package org.quorate.importing.draft;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
@@ -28,6 +29,11 @@ public final class CorosyncDraft {
 
     public void crypto(Map<String, String> options) {
         options.forEach((name, value) -> totem.set("crypto_" + name, value));
+    }
+
+    /// `cluster setup` adds its defaults only if there is no crypto option at all.
+    public static Map<String, String> cryptoOfSetup(String transport, Map<String, String> stated) {
+        return transport.equals("knet") && stated.isEmpty() ? new TreeMap<>(Map.of("cipher", "aes256", "hash", "sha256")) : stated;
     }
 
     /// Adds a link; an option `linknumber` wins over its number.

@@ -11,7 +11,7 @@ public enum SkipReason {
     SUPERSEDED("superseded by another listing in the text"),
     REPEATED("repeats other lines"),
     INCOMPLETE_OBJECT("object that pcs prints incompletely"),
-    STATUS("cluster status"),
+    STATUS("cluster status, such as where resources run"),
     NOT_CONFIGURATION("not part of the cluster configuration"),
     COMMAND_OUTPUT("command output"),
     TEXT("text that is neither a command nor configuration"),

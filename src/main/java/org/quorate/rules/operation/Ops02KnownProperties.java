@@ -2,6 +2,7 @@ package org.quorate.rules.operation;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
@@ -37,7 +38,13 @@ final class Ops02KnownProperties extends BuiltInRule {
     private static final Pattern KEPT_BY_AGENTS = Pattern.compile("hana_.*|.*_REPL_INFO|azure-events.*");
 
     Ops02KnownProperties() {
-        super(declare("OPS-02").inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS).traits(Trait.MISSPELLING));
+        super(declare("OPS-02").inputs(RequiredInputs.CIB.only()).coverage(Coverage.WARNINGS));
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        boolean needsForce = problem.caseId().filter(List.of("unknown", "meta-attribute", "fence-parameter")::contains).isPresent();
+        return needsForce ? Set.of(Trait.MISSPELLING, Trait.NEEDS_PCS_FORCE) : Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -68,7 +68,13 @@ final class Ops11KnownWords extends BuiltInRule {
     private static final String NO_QUORUM_DEVICE = "corosync-qdevice does not start, so the cluster gets no vote from the device.";
 
     Ops11KnownWords() {
-        super(declare("OPS-11").inputs(RequiredInputs.ANY_FILE.only(ClusterPart.PARAMETERS)).traits(Trait.MISSPELLING));
+        super(declare("OPS-11").inputs(RequiredInputs.ANY_FILE.only(ClusterPart.PARAMETERS)));
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        boolean needsForce = problem.caseId().filter("operation"::equals).isPresent();
+        return needsForce ? Set.of(Trait.MISSPELLING, Trait.NEEDS_PCS_FORCE) : Set.of(Trait.MISSPELLING);
     }
 
     @Override

@@ -46,7 +46,8 @@ final class Res20KnownParameters extends BuiltInRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return problem.caseId().filter(DISTRIBUTION::equals).isPresent() ? Set.of() : Set.of(Trait.MISSPELLING);
+        return problem.caseId().filter(DISTRIBUTION::equals).isPresent() ? Set.of(Trait.NEEDS_PCS_FORCE)
+                : Set.of(Trait.MISSPELLING, Trait.NEEDS_PCS_FORCE);
     }
 
     @Override

@@ -112,11 +112,13 @@ class TypedCommandsTest {
         String commands = """
                 pcs resource create one ocf:heartbeat:IPaddr2 ip=192.0.2.1
                 pcs resource create db ocf:heartbeat:pgsql
-                pcs constraint colocation add one db role=Master
+                pcs constraint colocation add one db
+                pcs resource meta db is-manged=false
                 ./prepare-storage
                 """;
         assertThat(Answer.typing(commands, "check", "-").err()).contains("Unknown command", "--partly");
-        assertThat(Answer.typing(commands, "check", "-", "--partly").out()).startsWith("Check incomplete").doesNotContain("OPS-11");
+        assertThat(Answer.typing(commands, "check", "-", "--partly").out()).startsWith("Check incomplete: 0 errors, 0 warnings")
+                .containsSubsequence("If the skipped lines change nothing", "OPS-11");
         // pcs adds the timeouts of the agent
         assertThat(Answer.typing(commands.replace("./prepare-storage", "mkfs /dev/sdb"), "check", "-").out())
                 .contains("OPS-11")

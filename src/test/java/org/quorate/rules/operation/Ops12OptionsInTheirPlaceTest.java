@@ -23,7 +23,7 @@ class Ops12OptionsInTheirPlaceTest {
         RuleVerdict.of(rule, redis().meta("r", "port", "1"))
                 .finds(on("r").at("port"));
         RuleVerdict.of(rule, redis().param("r", "is-managed", "false"))
-                .finds(on("r").at("is-managed"));
+                .finds(on("r").ofCase("parameter").at("is-managed"));
         RuleVerdict.of(rule, redis().param("r", "is-managed", "false").property("dc-version", "1.1.23")).findsNothing();
         RuleVerdict.of(rule, redis().meta("r", "owner", "us")).findsNothing();
     }

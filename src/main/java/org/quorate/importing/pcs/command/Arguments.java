@@ -187,6 +187,11 @@ final class Arguments {
         return into;
     }
 
+    /// Like [#pairs()], for a section of [PcsOptions].
+    Map<String, String> options(String section) {
+        return PcsOptions.checked(section, pairs());
+    }
+
     /// Like [#pairs()], where only one name is allowed.
     Map<String, String> pairsOf(String name) {
         Map<String, String> pairs = pairs();

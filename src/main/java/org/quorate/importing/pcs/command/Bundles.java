@@ -40,8 +40,8 @@ final class Bundles {
             Arguments section = words.until(KEYWORDS);
             Refusal.unless(section.hasMore(), "pcs expects options after %s", keyword);
             switch (keyword) {
-                case "container" -> container(bundle, section).set(section.pairs());
-                case "network" -> bundle.child("network").set(section.pairs());
+                case "container" -> container(bundle, section).set(section.options(keyword));
+                case "network" -> bundle.child("network").set(section.options(keyword));
                 case "port-map" -> mapping(state, bundle.child("network"), keyword, updating, section);
                 case "storage-map" -> mapping(state, bundle.child("storage"), keyword, updating, section);
                 default -> bundle.update("meta_attributes", section.pairs());
@@ -72,7 +72,7 @@ final class Bundles {
         if (updating) {
             section.expect("add");
         }
-        Map<String, String> options = section.pairs();
+        Map<String, String> options = section.options(keyword);
         String stem = Stream.concat(Stream.of(parent.parent().orElseThrow().id(), keyword),
                 Stream.of("port", "range").flatMap(name -> Stream.ofNullable(options.get(name))).limit(1)).collect(Collectors.joining("-"));
         state.cib().identifyInternally(parent.add(keyword + "ping"), Arguments.extract(options, "id"), stem).set(options);

@@ -12,6 +12,7 @@ final class ClusterProperties {
     static void set(ClusterState state, Arguments words) {
         Map<String, String> values = words.pairs();
         Refusal.unless(!values.isEmpty(), "pcs expects NAME=VALUE");
+        state.validatesNames(words);
         change(state, values, words);
     }
 

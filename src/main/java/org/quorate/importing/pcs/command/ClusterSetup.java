@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.importing.draft.CorosyncDraft;
 import org.quorate.model.ClusterPart;
 
 /// Implements `cluster setup`, `cluster config update` and `cluster destroy`.
@@ -40,21 +41,18 @@ final class ClusterSetup {
         while (words.hasMore()) {
             if (words.take("transport")) {
                 transport = words.nextIf("knet|udpu?").orElseThrow(() -> new Refusal("the transport must be knet, udp or udpu"));
-                corosync.totem().set(words.pairs());
+                corosync.totem().set(words.options("transport"));
             } else if (words.take("link")) {
-                links.add(words.pairs());
+                links.add(words.options("link"));
             } else if (words.take("quorum")) {
-                corosync.quorum().set(QuorumCommands.options(words));
+                corosync.quorum().set(words.options("quorum"));
             } else {
                 readTotemSection(corosync, words);
             }
         }
         corosync.totem().set("transport", transport);
-        if (transport.equals("knet")) {
-            Element crypto = corosync.transportOptions("crypto");
-            new TreeMap<>(Map.of("cipher", "aes256", "hash", "sha256"))
-                    .forEach((name, value) -> crypto.set(name, crypto.attributes().getOrDefault(name, value)));
-        }
+        Element crypto = corosync.transportOptions("crypto");
+        crypto.set(CorosyncDraft.cryptoOfSetup(transport, crypto.attributes()));
         Links.configure(corosync, links);
     }
 
@@ -84,7 +82,7 @@ final class ClusterSetup {
     static void update(ClusterState state, Arguments words) {
         while (words.hasMore()) {
             if (words.take("transport")) {
-                state.corosync().totem().set(words.pairs());
+                state.corosync().totem().set(words.options("transport"));
             } else {
                 readTotemSection(state.corosync(), words);
             }
@@ -94,9 +92,7 @@ final class ClusterSetup {
     private static void readTotemSection(CorosyncSettings corosync, Arguments words) {
         String section = words.nextIf("totem|compression|crypto")
                 .orElseThrow(() -> new Refusal("pcs expects a keyword such as transport, totem, compression or crypto"));
-        Map<String, String> options = words.pairs();
-        Refusal.unless(!options.containsKey("cluster_name"), "cluster_name is not an option of this command");
-        (section.equals("totem") ? corosync.totem() : corosync.transportOptions(section)).set(options);
+        (section.equals("totem") ? corosync.totem() : corosync.transportOptions(section)).set(words.options(section));
     }
 
     /// Guides destroy an earlier cluster before they set up their own, which has no effect on the result.

@@ -30,6 +30,8 @@ final class ClusterState {
     private final Set<Element> withAgentOperations = new HashSet<>();
     private final Set<Release> releases = EnumSet.noneOf(Release.class);
     private final Map<String, Integer> firstReferences = new LinkedHashMap<>();
+    private final Set<String> createdLate = new HashSet<>();
+    private final Set<Integer> validatedLines = new HashSet<>();
     private final boolean startsEmpty;
     private final Set<String> neverCreated;
 
@@ -99,6 +101,13 @@ final class ClusterState {
         journal.add(withAgentOperations, primitive);
     }
 
+    /// Records that pcs compares the names in the current command with the metadata of the agent or of Pacemaker, unless it is forced.
+    void validatesNames(Arguments words) {
+        if (!words.isForced()) {
+            journal.add(validatedLines, journal.line());
+        }
+    }
+
     DefaultMonitors defaultMonitors() {
         return defaultMonitors;
     }
@@ -135,19 +144,26 @@ final class ClusterState {
         return Optional.empty();
     }
 
-    /// Warns about earlier references to a resource that the current command creates.
+    /// Reports earlier references to a resource that the current command creates.
     void created(Element resource) {
         int line = firstReferences.getOrDefault(resource.id(), 0);
         journal.put(firstReferences, resource.id(), null);
         if (line > 0) {
             notes.warn(line,
                     "pcs refuses this command: %s is created later. It is read as if it came after that.".formatted(resource.id()));
+            // The resource may have existed before if all commands are printed, or if one has changed a resource from outside the text.
+            if (!validatedLines.isEmpty() && !incomplete.contains(ClusterPart.RESOURCES)) {
+                journal.add(createdLate, resource.id());
+            }
         }
     }
 
-    /// Returns the ids that commands refer to and that cannot exist, because the text builds the whole cluster without them.
+    /// Returns the ids that commands refer to and that cannot exist, because the text creates them later, or builds the whole cluster
+    /// without them.
     Set<String> missingResources() {
-        return corosync.isSetUp() && described.contains(ClusterPart.RESOURCES) ? Set.copyOf(firstReferences.keySet()) : Set.of();
+        Set<String> missing = new HashSet<>(createdLate);
+        missing.addAll(corosync.isSetUp() && described.contains(ClusterPart.RESOURCES) ? firstReferences.keySet() : Set.of());
+        return missing;
     }
 
     /// Discards the whole configuration.
@@ -169,6 +185,7 @@ final class ClusterState {
             // A quorum device is usually added later, in a separate step.
             draft.lacks(ClusterPart.QUORUM_DEVICES);
         }
+        validatedLines.forEach(draft::validatedByPcs);
         described.forEach(draft::says);
         incomplete.forEach(draft::lacks);
         draft.says(ClusterPart.PARAMETERS);

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.agents.AdvisedOperations;
+import org.quorate.agents.AgentAction;
+import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentMetadata;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Operation;
@@ -22,6 +25,17 @@ final class DefaultMonitors {
 
     void expect(Element primitive, AgentName agent, boolean ignoresAgent) {
         expected.put(primitive, ignoresAgent ? WITHOUT_AGENT_DEFAULTS : AdvisedOperations.monitor(agent));
+    }
+
+    /// Whether pcs has certainly given a primitive a monitor without a role.
+    boolean hasPlainMonitor(Element primitive) {
+        List<AgentAction> actions = AgentCatalogue.bundled().find(agent(primitive)).map(AgentMetadata::actions).orElse(List.of());
+        return expected.containsKey(primitive) && actions.stream().anyMatch(each -> each.name().equals("monitor") && each.role().isEmpty());
+    }
+
+    private static AgentName agent(Element primitive) {
+        Optional<String> provider = Optional.of(primitive.get("provider")).filter(name -> !name.isEmpty());
+        return new AgentName(primitive.get("class"), provider, primitive.get("type"));
     }
 
     /// Records that a command removed the monitor of these primitives.
@@ -43,8 +57,7 @@ final class DefaultMonitors {
 
     /// An import leaves the agent's other operations unknown. A resource that is added to a design gets those of the bundled agent.
     private void addAdvised(ClusterState state, Element primitive) {
-        Optional<String> provider = Optional.of(primitive.get("provider")).filter(name -> !name.isEmpty());
-        AgentName agent = new AgentName(primitive.get("class"), provider, primitive.get("type"));
+        AgentName agent = agent(primitive);
         boolean isPromotable = primitive.parent("group").orElse(primitive).parent("clone")
                 .filter(clone -> CibBoolean.isTrue(clone.value("meta_attributes", "promotable"))).isPresent();
         List<Operation> advised = isPromotable ? AdvisedOperations.ofPromotable(agent) : AdvisedOperations.of(agent);

@@ -28,7 +28,7 @@ final class Links {
     static void add(ClusterState state, Arguments words) {
         CorosyncSettings corosync = settings(state);
         Map<String, String> addresses = words.pairs();
-        Map<String, String> options = words.take("options") ? words.pairs() : new HashMap<>();
+        Map<String, String> options = words.take("options") ? words.options("link") : new HashMap<>();
         String number = options.containsKey("linknumber") ? Arguments.extract(options, "linknumber") : freeNumber(corosync.linkNumbers());
         Refusal.unless(number.matches("[0-7]") && !corosync.linkNumbers().contains(number), "the link number %s is not available", number);
         Refusal.unless(addresses.size() == corosync.nodes().size(), "a new link needs an address for each node");
@@ -41,7 +41,7 @@ final class Links {
         String number = existing(corosync, words.next("a link number"));
         words.pairs().forEach((name, address) -> node(corosync, name).find("link", number).orElseThrow().set("value", address));
         if (words.take("options")) {
-            Map<String, String> options = words.pairs();
+            Map<String, String> options = words.options("link");
             Refusal.unless(!options.containsKey("linknumber"), "the number of a link cannot be changed");
             setOptions(corosync, number, options);
         }

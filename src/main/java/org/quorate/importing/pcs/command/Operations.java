@@ -43,7 +43,7 @@ final class Operations {
     }
 
     static Element append(ClusterState state, Element primitive, Map<String, String> specified) {
-        Map<String, String> options = new LinkedHashMap<>(specified);
+        Map<String, String> options = new LinkedHashMap<>(PcsOptions.checked("operation", specified));
         String name = Arguments.extract(options, "name");
         String stated = Arguments.extract(options, "interval");
         String interval = stated.isEmpty() ? AgentLookup.defaultInterval(name) : stated;
@@ -64,6 +64,8 @@ final class Operations {
             String name = added.get("name");
             boolean repeats = named(owner, name).stream()
                     .anyMatch(other -> !other.equals(added) && (!name.equals("monitor") || monitorKind(other).equals(monitorKind(added))));
+            boolean isPlainMonitor = name.equals("monitor") && monitorKind(added).equals(List.of("Started", ""));
+            repeats |= isPlainMonitor && state.defaultMonitors().hasPlainMonitor(owner);
             Refusal.unless(!repeats || words.isForced(), "%s already has a %s operation, and --force is missing", owner.id(), name);
         });
     }

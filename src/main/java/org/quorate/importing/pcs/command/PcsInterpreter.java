@@ -73,7 +73,7 @@ public final class PcsInterpreter {
         }
     }
 
-    /// Returns the ids that the commands refer to although they set up the cluster and never create them.
+    /// Returns the ids that the commands refer to although they cannot exist at that point.
     public Set<String> missingResources() {
         return state.missingResources();
     }

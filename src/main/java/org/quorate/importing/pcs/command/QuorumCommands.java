@@ -16,14 +16,8 @@ final class QuorumCommands {
     private QuorumCommands() {
     }
 
-    static Map<String, String> options(Arguments words) {
-        Map<String, String> options = words.pairs();
-        options.keySet().forEach(name -> Refusal.unless(OPTIONS.contains(name), "pcs has no quorum option %s", name));
-        return options;
-    }
-
     static void update(ClusterState state, Arguments words) {
-        Map<String, String> options = options(words);
+        Map<String, String> options = words.options("quorum");
         Refusal.unless(!options.isEmpty(), "pcs expects NAME=VALUE");
         Refusal.unless(state.corosync().device().isEmpty() || Collections.disjoint(options.keySet(), INCOMPATIBLE_WITH_DEVICE),
                 "auto_tie_breaker and last_man_standing cannot be set with a quorum device");
@@ -36,21 +30,25 @@ final class QuorumCommands {
         Refusal.unless(state.corosync().device().isEmpty(), "an earlier command has added a quorum device");
         Element quorum = state.corosync().quorum();
         INCOMPATIBLE_WITH_DEVICE.forEach(option -> quorum.set(option, ""));
-        Element device = quorum.add("device").set(words.pairs());
+        Element device = quorum.add("device").set(deviceOptions("device", words));
         words.expect("model");
         String model = words.nextIf("[A-Za-z]\\w*").orElseThrow(() -> new Refusal("pcs expects the name of a model, such as net"));
-        device.set("model", model).child("model").set(words.pairs());
+        device.set("model", model).child("model").set(deviceOptions(model, words));
         readSections(device, words);
         state.describes(ClusterPart.QUORUM_DEVICES);
     }
 
     static void updateDevice(ClusterState state, Arguments words) {
-        readSections(device(state).set(words.pairs()), words);
+        readSections(device(state).set(deviceOptions("device", words)), words);
+    }
+
+    private static Map<String, String> deviceOptions(String section, Arguments words) {
+        return words.isForced() ? words.pairs() : words.options(section);
     }
 
     private static void readSections(Element device, Arguments words) {
         for (Optional<String> name = words.nextIf("model|heuristics"); name.isPresent(); name = words.nextIf("model|heuristics")) {
-            device.child(name.get()).set(words.pairs());
+            device.child(name.get()).set(deviceOptions(name.get().equals("model") ? device.get("model") : name.get(), words));
         }
         for (String required : device.has("model", "net") ? List.of("host", "algorithm") : List.<String>of()) {
             Refusal.unless(!device.child("model").has(required, ""), "the model net requires the option %s", required);

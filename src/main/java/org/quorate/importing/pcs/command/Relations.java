@@ -22,7 +22,7 @@ final class Relations {
         String primaryRole = roleBeforeResource(words);
         String primary = Constraints.resource(state, words.next("a second resource"), words);
         String score = words.nextIf(Arguments.NAME).map(Constraints::score).orElse("INFINITY");
-        Map<String, String> options = words.attributes();
+        Map<String, String> options = PcsOptions.checked("colocation", words.attributes());
         Element colocation = state.cib().identify(state.cib().section("constraints").add("rsc_colocation"),
                 Arguments.extract(options, "id"), "colocation-%s-%s-%s".formatted(dependent, primary, score));
         colocation.set("rsc", dependent).set("with-rsc", primary).set("score", score);
@@ -57,7 +57,7 @@ final class Relations {
             options.put("symmetrical", Boolean.toString(words.next("an option").equals("symmetrical")));
             options.putAll(words.attributes());
         }
-        checkOrderOptions(options);
+        checkOrderOptions(PcsOptions.checked("order", options));
         String strength = options.entrySet().stream().filter(option -> option.getKey().matches("kind|score")).map(Map.Entry::getValue)
                 .findFirst().orElse("mandatory");
         Element order = state.cib().identify(state.cib().section("constraints").add("rsc_order"), Arguments.extract(options, "id"),
@@ -82,7 +82,7 @@ final class Relations {
         String name = words.next("a ticket");
         String role = roleBeforeResource(words);
         String resource = Constraints.resource(state, words.next("a resource"), words);
-        Map<String, String> options = words.pairs();
+        Map<String, String> options = words.options("ticket");
         Element ticket = state.cib().identify(state.cib().section("constraints").add("rsc_ticket"), Arguments.extract(options, "id"),
                 "ticket-%s-%s%s".formatted(name, resource, role.isEmpty() ? "" : "-" + role));
         ticket.set("ticket", name).set("rsc", resource).set("rsc-role", role).set(options);

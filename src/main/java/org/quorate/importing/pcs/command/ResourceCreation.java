@@ -114,6 +114,7 @@ final class ResourceCreation {
         Element primitive = state.cib().identify(state.cib().section("resources").add("primitive"), id).set("class", agent.standard())
                 .set("provider", agent.provider().orElse("")).set("type", agent.type());
         state.created(primitive);
+        state.validatesNames(words);
         boolean fences = agent.standard().equals("stonith");
         state.describes(fences ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES);
         if (wrapper.equals("--master") && !meta.isEmpty()) {

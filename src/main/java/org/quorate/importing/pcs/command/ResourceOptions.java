@@ -30,6 +30,10 @@ final class ResourceOptions {
                 operations.add(Operations.parseOne(section));
             }
         }
+        // Here pcs accepts any name of an operation.
+        if (operations.isEmpty()) {
+            state.validatesNames(words);
+        }
         state.resourceToChange(id).ifPresent(resource -> {
             Refusal.unless(resource.is("primitive", "clone"), "update does not apply to the group or bundle %s (use 'resource meta')", id);
             Refusal.unless(resource.is("primitive") || operations.isEmpty(), "the clone %s cannot have operations", id);

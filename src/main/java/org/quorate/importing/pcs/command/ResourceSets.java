@@ -18,7 +18,7 @@ final class ResourceSets {
             readSet(state, constraint.add("resource_set"), words.until("set", "setoptions"));
         } while (words.take("set"));
         words.take("setoptions");
-        Map<String, String> options = words.attributes();
+        Map<String, String> options = PcsOptions.checked(kind + "-set", words.attributes());
         List<String> members = members(constraint);
         String initials = members.stream().limit(RESOURCES_IN_ID).map(id -> id.charAt(0) + id.substring(id.length() - 1))
                 .collect(Collectors.joining());
@@ -43,7 +43,7 @@ final class ResourceSets {
     /// pcs accepts resources and options in any order.
     private static void readSet(ClusterState state, Element set, Arguments words) {
         while (words.hasMore()) {
-            set.set(words.attributes());
+            set.set(PcsOptions.checked("set", words.attributes()));
             if (words.hasMore()) {
                 set.add("resource_ref").set("id", Constraints.resource(state, words.next("a resource"), words));
             }
