@@ -58,7 +58,8 @@ public final class Comparison {
         elsewhere = elsewhere(before, after);
         // Goals, typical times and accepted risks can change a result although the cluster is the same.
         designs = all().isEmpty() ? Optional.empty() : Optional.of(
-                new ComparedDesigns(Alignment.of(before, scripted.deployed(), all()), this.status, checker.forCluster(), known));
+                new ComparedDesigns(Alignment.of(scripted.prepared(), scripted.deployed(), all()), this.status, checker.forCluster(),
+                        known));
     }
 
     static Optional<Observed> startingStatus(Design before, Optional<Observed> status) {

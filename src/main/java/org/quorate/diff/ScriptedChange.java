@@ -27,6 +27,7 @@ public final class ScriptedChange {
     private final Design before;
     private final Design after;
     private final List<OperatorSetting> kept;
+    private final List<OperatorSetting> endedBySteps;
     private final Optional<Observed> status;
     private final UnaryOperator<Design> described;
     private final Design deployed;
@@ -43,9 +44,10 @@ public final class ScriptedChange {
         this.kept = kept;
         this.status = status;
         this.described = described;
+        endedBySteps = OperatorSettings.endedBySteps(kept, described.apply(before), after, status);
         Design withState = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
-        deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept, withState));
+        deployed = InitialDefaults.afterChangeOf(before, OperatorSettings.keep(kept(), withState));
         changes = Differences.between(before, withState);
     }
 
@@ -57,8 +59,14 @@ public final class ScriptedChange {
         return after;
     }
 
+    /// Returns the settings of operators that neither the script nor a step ends.
     List<OperatorSetting> kept() {
-        return kept;
+        return kept.stream().filter(setting -> !endedBySteps.contains(setting)).toList();
+    }
+
+    /// Returns the earlier design as the script finds it, after the steps that let Pacemaker manage what must move.
+    Design prepared() {
+        return OperatorSettings.hide(endedBySteps, before);
     }
 
     /// Returns the later design with what scripts keep of the earlier one: these settings, and the state that agents have written.

@@ -60,6 +60,20 @@ class ChangesOfClusterFilesTest {
         assertThat(Answer.to("diff", files, design.toString()).out().contains("Let Pacemaker manage ledger")).isEqualTo(isStep);
     }
 
+    @Test
+    void aSettingThatAStepEndsIsNotKept() throws IOException {
+        String files = copyOfFiles("<primitive id=\"vm-hut\"[^>]*>",
+                "$0<meta_attributes id=\"a\"><nvpair id=\"b\" name=\"maintenance\" value=\"true\"/></meta_attributes>");
+        Path design = folder.resolve("imported.yaml");
+        Answer.to("import", CASES + "rename/files", "-o", design.toString());
+        Files.writeString(design, Files.readString(design).replaceAll(".*\\bnode: oak.*\n", ""));
+
+        assertThat(Answer.to("diff", files, design.toString()).out()).contains("Let Pacemaker manage vm-hut")
+                .containsPattern("Move +vm-hut +oak -> ").doesNotContain("no node can run", "To end it");
+        assertThat(Answer.to("diff", files, design.toString(), "--format", "pcs", "--allow-unsafe").out())
+                .contains("Let Pacemaker manage vm-hut").doesNotContain("settings of operators are kept");
+    }
+
     /// Either the id or the address identifies the guest node.
     @ParameterizedTest
     @CsvSource({"'id: resource.vm-hut', ''", "10.1.0.51, 10.1.0.52"})

@@ -83,7 +83,8 @@ public final class ChangeScript {
     private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
             Optional<Observed> status, ExportOptions options) {
         this.after = after;
-        this.kept = kept;
+        List<OperatorSetting> endedBySteps = OperatorSettings.endedBySteps(kept, before, after, status);
+        this.kept = kept.stream().filter(each -> !isAmong(endedBySteps, each)).toList();
         Design withoutKept = OperatorSettings.hide(kept, before);
         Design deployed = OperatorSettings.keep(kept, after);
         ended = OperatorSettings.missingIn(deployed, before).stream().filter(each -> !isAmong(kept, each)).toList();

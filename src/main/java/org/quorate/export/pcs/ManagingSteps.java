@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Observed;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
@@ -18,33 +20,50 @@ import org.quorate.text.Names;
 /// has left, that resource would run twice.
 final class ManagingSteps {
 
-    private ManagingSteps() {
-    }
+    private final List<ManualStep> steps = new ArrayList<>();
+    private final Set<String> endedKeys = new HashSet<>();
 
-    /// @param leaving the nodes of any kind that the change removes
-    static List<ManualStep> of(Design before, Design after, Optional<Observed> status, List<String> leaving) {
-        List<ManualStep> steps = new ArrayList<>();
+    ManagingSteps(Design before, Design after, Optional<Observed> status) {
+        List<OperatorSettings.Unmanaged> settings = OperatorSettings.unmanaged(after.topology(), before.topology());
+        if (settings.isEmpty()) {
+            return;
+        }
+        Facts facts = Facts.of(before.topology(), status);
+        Nodes remaining = Facts.of(after.topology()).nodes();
+        List<String> leaving = facts.nodes().all().stream().map(Node::name).filter(name -> remaining.find(name).isEmpty()).toList();
         String nodes = Names.listed(leaving, leaving.size());
-        for (OperatorSettings.Unmanaged setting : OperatorSettings.unmanaged(after.topology(), before.topology())) {
+        for (OperatorSettings.Unmanaged setting : settings) {
             SettingOwner owner = setting.owner();
             if (setting.isRemoved()) {
                 String what = owner.kind() == SettingOwner.Kind.NODE ? "End the maintenance of %s, or its resources keep running"
                         : "Let Pacemaker manage %s, or it keeps running";
-                steps.add(ManualStep.before(what.formatted(owner.name()) + " after the removal: " + setting.command()));
+                end(setting, what.formatted(owner.name()) + " after the removal");
             } else if (!leaving.isEmpty() && owner.kind() == SettingOwner.Kind.CLUSTER) {
-                steps.add(ManualStep.before("End maintenance mode, so that resources can leave %s: %s".formatted(nodes, setting
-                        .command())));
+                end(setting, "End maintenance mode, so that resources can leave " + nodes);
             } else if (!leaving.isEmpty() && owner.kind() == SettingOwner.Kind.RESOURCE) {
-                Facts facts = Facts.of(before.topology(), status);
                 Optional<Boolean> leaves = FoundState.of(facts).map(found -> runsOn(owner.name(), leaving, facts, found.placement()));
-                String form = leaves.isPresent() ? "Let Pacemaker manage %s, so that it can leave %s: %s"
-                        : "If pcs status shows %s on %s, let Pacemaker manage it, so that it can leave: %s";
-                if (leaves.orElse(true)) {
-                    steps.add(ManualStep.before(form.formatted(owner.name(), nodes, setting.command())));
+                if (leaves.isEmpty()) {
+                    steps.add(ManualStep.before("If pcs status shows %s on %s, let Pacemaker manage it, so that it can leave: %s"
+                            .formatted(owner.name(), nodes, setting.command())));
+                } else if (leaves.get()) {
+                    end(setting, "Let Pacemaker manage %s, so that it can leave %s".formatted(owner.name(), nodes));
                 }
             }
         }
+    }
+
+    List<ManualStep> all() {
         return steps;
+    }
+
+    /// Returns the keys of the settings that the steps end in any case.
+    Set<String> endedKeys() {
+        return endedKeys;
+    }
+
+    private void end(OperatorSettings.Unmanaged setting, String instruction) {
+        steps.add(ManualStep.before(instruction + ": " + setting.command()));
+        endedKeys.add(setting.key());
     }
 
     /// Whether a part of a resource runs on one of the nodes, or in a guest node there.

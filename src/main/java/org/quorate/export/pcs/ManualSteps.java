@@ -45,7 +45,7 @@ final class ManualSteps {
         // Each group needs those before it, so removals take the opposite order.
         List<List<ManualStep>> groups = List.of(hardware.all(), hardware.outdatedOutlets(), addresses.all(),
                 new HostPreparation(before.topology(), after.topology(), corosync).steps(), sbdPreparation(),
-                ManagingSteps.of(before, after, status, leavingNodes()), ofRemoteNodes);
+                new ManagingSteps(before, after, status).all(), ofRemoteNodes);
 
         add(at(Moment.BEFORE, groups));
         run(CorosyncChange.LIVE, !corosync.commandsOf(CorosyncChange.LIVE).isEmpty());
@@ -123,10 +123,6 @@ final class ManualSteps {
                 add(around.starting().stream().map(ManualStep::inStop).toList());
             }
         }
-    }
-
-    private List<String> leavingNodes() {
-        return before.nodes().all().stream().map(Node::name).filter(name -> after.nodes().find(name).isEmpty()).toList();
     }
 
     private List<ManualStep> sbdPreparation() {

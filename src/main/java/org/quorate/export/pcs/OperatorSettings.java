@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Observed;
 import org.quorate.analysis.Resources;
 import org.quorate.export.pcs.SettingOwner.Kind;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -54,9 +55,10 @@ public final class OperatorSettings {
 
     /// A setting that keeps Pacemaker from stopping resources.
     ///
+    /// @param key       that of its [OperatorSetting]
     /// @param command   ends the setting
     /// @param isRemoved whether the later configuration lacks its owner
-    record Unmanaged(SettingOwner owner, String command, boolean isRemoved) {
+    record Unmanaged(SettingOwner owner, String key, String command, boolean isRemoved) {
     }
 
     private OperatorSettings(Topology earlier, Topology later) {
@@ -72,6 +74,13 @@ public final class OperatorSettings {
     /// Returns the maintenance and unmanaged states of the earlier design, whether or not the later one has them.
     static List<Unmanaged> unmanaged(Topology later, Topology earlier) {
         return List.copyOf(read(later, earlier).unmanaged);
+    }
+
+    /// Returns those of the settings that a numbered step of the change ends, so that resources can leave a node.
+    public static List<OperatorSetting> endedBySteps(List<OperatorSetting> settings, Design before, Design after,
+            Optional<Observed> status) {
+        Set<String> keys = settings.isEmpty() ? Set.of() : new ManagingSteps(before, after, status).endedKeys();
+        return settings.stream().filter(setting -> keys.contains(setting.key())).toList();
     }
 
     private static OperatorSettings read(Topology later, Topology earlier) {
@@ -95,7 +104,7 @@ public final class OperatorSettings {
     }
 
     /// Returns the earlier design without those settings.
-    static Design hide(List<OperatorSetting> settings, Design earlier) {
+    public static Design hide(List<OperatorSetting> settings, Design earlier) {
         return edited(earlier, settings, OperatorSetting::hiding);
     }
 
@@ -145,8 +154,8 @@ public final class OperatorSettings {
     private void addValues(SettingOwner owner, Optional<SettingOwner> successor, Set<String> overruled) {
         List<NvSet> sets = owner.sets(earlier);
         for (String name : owner.settings()) {
-            NvSet.text(sets, name).filter(value -> preventsStop(name, value)).ifPresent(value -> unmanaged
-                    .add(new Unmanaged(owner, ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner))), successor.isEmpty())));
+            NvSet.text(sets, name).filter(value -> preventsStop(name, value)).ifPresent(value -> unmanaged.add(new Unmanaged(owner,
+                    owner.key(name), ShellQuoting.words(ending(owner, name, value, isFenceDevice(owner))), successor.isEmpty())));
             boolean isSpecified = successor.filter(each -> NvSet.names(each.sets(later.topology()), name)).isPresent();
             if (isSpecified || overruled.contains(name) || isLeftByScript(sets, name)) {
                 continue;
