@@ -48,8 +48,15 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
         Form form = Form.of(files.getFirst().text());
         String text = files.stream().map(file -> InventoryText.asYaml(file.text()).lines().collect(Collectors.joining("\n")))
                 .collect(Collectors.joining(form == Form.HA_CLUSTER ? "\n---\n" : "\n\n"));
-        CibDraft draft = draft(form, text);
-        draft.lines().close(text.lines().toList());
+        // In YAML, three dots end a document.
+        boolean isShortened = form != Form.HA_CLUSTER && Omissions.areIn(text);
+        String readable = isShortened ? Omissions.without(text) : text;
+        CibDraft draft = draft(form, readable);
+        draft.lines().close(readable.lines().toList());
+        if (isShortened) {
+            Omissions.warnings(text).forEach(warning -> draft.tell(warning.severity(), warning.line(), warning.message()));
+            Omissions.parts(text).forEach(draft::lacks);
+        }
         List<FileProblem> problems = draft.problems().stream().map(problem -> placed(problem, files)).toList();
         Optional<FileProblem> error = problems.stream().filter(problem -> problem.severity() == Severity.ERROR).findFirst();
         if (unread == UnreadLines.REFUSED && error.isPresent()) {

@@ -217,6 +217,12 @@ public record Survey(List<NamedText> files) {
                     + "Put hardware files in a folder named after their node.")
                     .formatted(Ranges.of(stray.stream().map(NamedText::origin).distinct().toList())), stray.getFirst()));
         }
+        for (NamedText file : files) {
+            if (!stray.contains(file) && nodes.stream().noneMatch(file::isOf) && file.text().lines().anyMatch(MachineText::isHostsEntry)) {
+                problems.add(note(Severity.INFO, "The entries of /etc/hosts belong to no known node. They are ignored, "
+                        + "except those that give a node a loopback address.", file));
+            }
+        }
         return problems;
     }
 

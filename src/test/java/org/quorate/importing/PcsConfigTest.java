@@ -14,6 +14,7 @@ import org.quorate.finding.Severity;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.pcs.PcsConfig;
 import org.quorate.importing.pcs.PcsJson;
+import org.quorate.importing.source.Source;
 import org.quorate.model.ClusterPart;
 
 class PcsConfigTest {
@@ -33,7 +34,7 @@ class PcsConfigTest {
             config-no-quorum-section.txt   | = stonith-enabled @value = false
             """)
     void unchangedOutputIsReadWithoutAMessage(String file, String value) throws Exception {
-        CibDraft draft = read(Drafts.text(file));
+        CibDraft draft = read(Source.read("src/test/resources/importing/cases/" + file).files().getFirst().text());
 
         assertThat(draft.problems()).isEmpty();
         assertThat(Drafts.values(draft)).anyMatch(line -> line.endsWith(value));

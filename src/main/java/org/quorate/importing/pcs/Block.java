@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// @param line     counted from 1
 /// @param lastLine differs from the first if the terminal has wrapped the line
-record Block(String text, int line, int lastLine, List<Block> children) {
+record Block(String text, int indent, int line, int lastLine, List<Block> children) {
 
     /// a terminal's width cuts after a hyphen within a word
     private static final Pattern CUT_WORD = Pattern.compile(".*[\\p{L}\\p{N}]-");
@@ -24,52 +24,51 @@ record Block(String text, int line, int lastLine, List<Block> children) {
     /// Deeper lines are listed at this depth, where no reader takes them.
     private static final int MAX_DEPTH = 64;
 
-    private record Open(int indent, Building block) {}
-
     private static final class Building {
 
         private final StringBuilder text = new StringBuilder();
         private final List<Building> children = new ArrayList<>();
+        private final int indent;
         private final int line;
         private int lastLine;
 
-        Building(int line, String text) {
+        Building(int indent, int line, String text) {
+            this.indent = indent;
             this.line = line;
             lastLine = line;
             this.text.append(text);
         }
 
         Block done() {
-            return new Block(text.toString(), line, lastLine, children.stream().map(Building::done).toList());
+            return new Block(text.toString(), indent, line, lastLine, children.stream().map(Building::done).toList());
         }
     }
 
     /// @return the lines without indentation, with all that is below them
     static List<Block> of(List<String> lines) {
-        Building root = new Building(0, ":");
-        Deque<Open> open = new ArrayDeque<>();
-        open.push(new Open(-1, root));
+        Building root = new Building(-1, 0, ":");
+        Deque<Building> open = new ArrayDeque<>();
+        open.push(root);
         for (int i = 0; i < lines.size(); i++) {
             String text = lines.get(i).strip();
             if (text.isEmpty()) {
                 continue;
             }
             int indent = lines.get(i).indexOf(text);
-            while (open.getFirst().indent() >= indent) {
+            while (open.getFirst().indent >= indent) {
                 open.pop();
             }
-            Open above = open.getFirst();
-            Building block = above.block();
-            boolean rest = above.indent() >= 0 && indent - above.indent() >= WRAPPED && block.children.isEmpty() && block.text.charAt(
+            Building block = open.getFirst();
+            boolean rest = block.indent >= 0 && indent - block.indent >= WRAPPED && block.children.isEmpty() && block.text.charAt(
                     block.text.length() - 1) != ':';
             if (rest) {
                 block.text.append(CUT_WORD.matcher(block.text).matches() ? "" : " ").append(text);
                 block.lastLine = i + 1;
             } else {
-                Building child = new Building(i + 1, text);
+                Building child = new Building(indent, i + 1, text);
                 block.children.add(child);
                 if (open.size() < MAX_DEPTH) {
-                    open.push(new Open(indent, child));
+                    open.push(child);
                 }
             }
         }
@@ -79,6 +78,12 @@ record Block(String text, int line, int lastLine, List<Block> children) {
     /// This block and all below it.
     Stream<Block> all() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(Block::all));
+    }
+
+    /// A resource below it that is indented less than the first. It seems to contain the resources that follow.
+    Optional<Block> misalignedResource() {
+        List<Block> resources = children.stream().filter(ResourceText::isResource).toList();
+        return resources.stream().filter(resource -> resource.indent < resources.getFirst().indent).findFirst();
     }
 
     /// what stands before the first colon, or all
@@ -101,6 +106,6 @@ record Block(String text, int line, int lastLine, List<Block> children) {
 
     /// the same without the id at its end
     Block withoutId() {
-        return new Block(ID.matcher(text).replaceFirst(""), line, lastLine, children);
+        return new Block(ID.matcher(text).replaceFirst(""), indent, line, lastLine, children);
     }
 }

@@ -57,8 +57,12 @@ public final class PcsConfig {
         return HEADING.matcher(text).find();
     }
 
+    public static boolean isSection(String line) {
+        return SECTION.matcher(line).lookingAt();
+    }
+
     public static CibDraft read(String text) {
-        List<Block> blocks = Block.of(aligned(text.lines().toList()));
+        List<Block> blocks = Block.of(text.lines().toList());
         // `pcs resource config` and `pcs stonith config` say nothing of the rest
         PcsConfig config =
                 new PcsConfig(blocks.stream().map(Block::head).allMatch(RESOURCES::contains) ? CibDraft.ofParts() : new CibDraft());
@@ -66,6 +70,8 @@ public final class PcsConfig {
         blocks.stream().flatMap(block -> RESOURCES.contains(block.head()) ? Stream.of(block) : block.children().stream())
                 .filter(ResourceText::isResource).flatMap(PcsConfig::members).forEach(config.members::add);
         blocks.forEach(config::section);
+        blocks.stream().flatMap(Block::all).flatMap(block -> block.misalignedResource().stream()).forEach(block -> config.draft
+                .tell(Severity.ERROR, block.line(), "This resource is indented less than the one before it. Restore the indentation."));
         config.excerpt(blocks.stream().map(Block::head).toList());
         config.draft.section("resources").element().all().filter(each -> each.name().equals("primitive")).forEach(each -> config.draft
                 .says(each.attribute("class").equals(Optional.of("stonith")) ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES));
@@ -74,18 +80,6 @@ public final class PcsConfig {
                     "The text ends before its last section, Quorum. Check that all of it was copied.");
         }
         return config.draft;
-    }
-
-    /// Text that is copied out of an indented block often lacks the indentation of its first line.
-    private static List<String> aligned(List<String> lines) {
-        List<String> others = lines.stream().filter(line -> !line.isBlank()).skip(1).toList();
-        int indent = others.stream().mapToInt(PcsConfig::indent).min().orElse(0);
-        boolean isShifted = others.stream().anyMatch(line -> indent(line) == indent && SECTION.matcher(line.strip()).lookingAt());
-        return isShifted ? lines.stream().map(line -> line.substring(Math.min(indent, indent(line)))).toList() : lines;
-    }
-
-    private static int indent(String line) {
-        return line.length() - line.stripLeading().length();
     }
 
     /// Since 0.11.6, pcs prints the ID of the properties, and no section Quorum if it would be empty.

@@ -2,6 +2,7 @@ package org.quorate.importing.shell;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -10,8 +11,7 @@ import org.quorate.text.DataFile;
 /// The lists of commands in the resource `commands.txt`.
 public enum KnownCommands {
     HARMLESS, WRITES_FILES, CHANGES_SHELL, EDITOR, TEST, PRINTS, CREATES, CHANGES_COROSYNC, OPENS_CRM, CRM_STATEMENT, CHANGES_THE_CLUSTER,
-    UNSUPPORTED,
-    SUSPECT_WORD;
+    UNSUPPORTED, SUSPECT_WORD, SENTENCE_WORD;
 
     /// The options of pcs and crm that take the next word as their value.
     private static final Set<String> OPTIONS_WITH_VALUE = Set.of("-f", "-u", "-p", "-c", "-D", "--output-format");
@@ -28,7 +28,7 @@ public enum KnownCommands {
     /// Whether any list has a command of this program.
     public static boolean isProgram(String name) {
         String program = program(name);
-        return Arrays.stream(values()).filter(list -> list != CRM_STATEMENT && list != SUSPECT_WORD && list != CHANGES_SHELL)
+        return EnumSet.complementOf(EnumSet.of(CRM_STATEMENT, SUSPECT_WORD, SENTENCE_WORD, CHANGES_SHELL)).stream()
                 .anyMatch(list -> list.patterns.stream().anyMatch(pattern -> pattern.getFirst().contains(program)));
     }
 

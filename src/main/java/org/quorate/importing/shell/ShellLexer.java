@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.importing.shell.ShellWord.Kind;
 import org.quorate.importing.shell.ShellWord.Segment;
 import org.quorate.importing.shell.SimpleCommand.HereDocument;
 
-/// Splits one logical line of shell text into commands and words, as bash does. It expands nothing.
+/// Splits one logical line of shell text into commands and words, as bash does. It expands only simple lists in braces.
 final class ShellLexer {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*+|[0-9@*#?!$-]");
@@ -17,6 +19,9 @@ final class ShellLexer {
     private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||\\|&?|;;?|&");
     /// Guides mark values to fill in like this. A shell would read two redirections.
     private static final Pattern PLACEHOLDER = Pattern.compile("<[A-Za-z][^<>|;]{0,60}(?<! |[ ][12&])>");
+    /// `node{a,b}` or `node{1..12}`; a range that may descend or has leading zeros is not expanded
+    private static final Pattern BRACE_LIST =
+            Pattern.compile("([\\w./=-]++)\\{(?:([\\w.-]*+,[\\w.,-]*+)|([01])\\.\\.([1-9]\\d?))\\}([\\w./-]*+)(?![^\\s;])");
     private static final int MAX_QUOTED_LINES = 200;
 
     /// @param lastLine the last line that was consumed, including here-documents
@@ -112,6 +117,8 @@ final class ShellLexer {
                 column = line.length();
             } else if (isAt(OPERATOR)) {
                 break;
+            } else if (words.stream().anyMatch(word -> !word.isAssignment()) && isAt(BRACE_LIST)) {
+                words.addAll(braceList(take(BRACE_LIST).orElseThrow()));
             } else {
                 words.add(word());
             }
@@ -119,6 +126,13 @@ final class ShellLexer {
         if (!words.isEmpty() || !outputs.isEmpty() || pending.stream().anyMatch(document -> document.command() == commands.size())) {
             commands.add(new SimpleCommand(first, row + 1, operator, words, outputs, input, hereString));
         }
+    }
+
+    private static List<ShellWord> braceList(Matcher list) {
+        Stream<String> values = list.group(2) != null ? Stream.of(list.group(2).split(",", -1))
+                : IntStream.rangeClosed(Integer.parseInt(list.group(3)), Integer.parseInt(list.group(4))).mapToObj(Integer::toString);
+        return values.map(value -> new ShellWord(List.of(new Segment(Kind.LITERAL, list.group(1) + value + list.group(5), false))))
+                .toList();
     }
 
     private ShellWord word() {
@@ -158,7 +172,8 @@ final class ShellLexer {
             return new Segment(Kind.LITERAL, line.charAt(column - 1) == '{' ? "(){" : "()", false);
         }
         return alone ? new Segment(Kind.LITERAL, String.valueOf(bracket), false)
-                : new Segment(Kind.UNSUPPORTED, "an unquoted '%c'. Quote it, or write out the values".formatted(bracket), false);
+                : new Segment(Kind.UNSUPPORTED, "an unquoted '%c'. Write out the values, or quote it if it is part of one".formatted(
+                        bracket), false);
     }
 
     private void doubleQuoted(List<Segment> segments) {

@@ -1,6 +1,7 @@
 package org.quorate.importing.shell;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,6 +16,11 @@ public final class ShellLines {
     private static final Pattern TOOL_CALL = Pattern.compile(
             "(?m)(?:^(?![ \\t]*#)|(?<=[;&|] )|(?<=\\bdo )|(?<=\\bthen ))"
                     + "[ \\t]*+(?:sudo +(?:-\\w+ +){0,3})?(?:/usr/s?bin/)?((?:pcs|crm)\\b.*)");
+
+    private static final Pattern MENTION = Pattern.compile("(?i)(?<![\\w./-])(?:pcs|crm)(?= \\S++ \\S++ \\S)");
+    private static final Pattern ARGUMENTS =
+            Pattern.compile("\\s*+(?:(?:op|meta|params|rule) |--?\\w|[\\w.#-]++=|\\+?(?:INFINITY|\\d++|\\\\)\\s*+$)");
+    private static final int MAX_MENTIONS = 8;
 
     private ShellLines() {
     }
@@ -54,6 +60,17 @@ public final class ShellLines {
         List<String> words = outline(line);
         return KnownCommands.CHANGES_THE_CLUSTER.has(words)
                 || words.size() > 1 && KnownCommands.isClusterTool(words) && KnownCommands.isQuery(words);
+    }
+
+    /// Whether a pcs or crm command that changes the cluster starts anywhere in a line, in upper or lower case.
+    public static boolean mentionsChange(String line) {
+        return MENTION.matcher(line).results().limit(MAX_MENTIONS)
+                .anyMatch(tool -> KnownCommands.configures(outline(tool.group().toLowerCase(Locale.ROOT) + line.substring(tool.end()))));
+    }
+
+    /// Whether a line starts like the rest of a command that was wrapped without a backslash.
+    public static boolean startsWithArgument(String line) {
+        return ARGUMENTS.matcher(line).lookingAt();
     }
 
     public static boolean hasCrmPrompt(String line) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.importing.draft.LineLedger;
 import org.quorate.importing.draft.SkipReason;
@@ -31,6 +32,8 @@ public final class ShellScript {
     private final Set<String> usedVariables;
     private final LineLedger ledger;
     private final List<ShellCommand> commands = new ArrayList<>();
+    /// the words of those commands
+    private final Set<String> arguments = new HashSet<>();
     private final Variables variables = new Variables();
     /// the files that the text wrote from here-documents
     private final Map<String, Input> files = new HashMap<>();
@@ -141,7 +144,11 @@ public final class ShellScript {
                         && each.outline().stream().anyMatch(word -> word.matches("status|show|config"))).isPresent();
         Optional<SkipReason> reason =
                 command.hasInput() && SideEffects.runsInput(words) ? Optional.empty() : SideEffects.skipReason(command);
-        if (reason.isPresent() && !savesCib(command) && !setsHostAddresses(words)) {
+        if (lacksBackslash(written, reason.isPresent())) {
+            reject(command, "This line looks like arguments of the previous command. End the previous line with a backslash.");
+        } else if (KnownCommands.isClusterTool(words) && hasSecondCommand(words)) {
+            reject(command, "This line has a second pcs or crm command. Start a new line before it.");
+        } else if (reason.isPresent() && !savesCib(command) && !setsHostAddresses(words)) {
             skip(command, reason.get(), previous, conditional);
         } else if (!KnownCommands.isClusterTool(words)) {
             omit(command);
@@ -172,10 +179,6 @@ public final class ShellScript {
     private void skip(SimpleCommand command, SkipReason reason, Optional<SimpleCommand> previous, boolean conditional) {
         List<String> words = command.outline();
         String program = words.isEmpty() ? "" : words.getFirst();
-        if (words.isEmpty() && lacksBackslash(command)) {
-            reject(command, "This line looks like arguments of the previous command. End the previous line with a backslash.");
-            return;
-        }
         ledger.skipped(command.firstLine(), command.hereDocument().map(HereDocument::lastLine).orElse(command.lastLine()), reason);
         for (ShellWord word : program.matches("|export|readonly|declare|unset|read") ? command.words() : List.<ShellWord>of()) {
             if (conditional || program.matches("unset|read")) {
@@ -190,10 +193,33 @@ public final class ShellScript {
         rememberFiles(command, previous.filter(_ -> command.operator().equals("|")));
     }
 
-    /// An assignment directly below a command, to a variable that is never used, is a wrapped line.
-    private boolean lacksBackslash(SimpleCommand command) {
-        return !commands.isEmpty() && commands.getLast().lastLine() == command.firstLine() - 1 && !command.words().isEmpty()
-                && command.words().getFirst().isAssignment() && !isUsed(command.words().getFirst());
+    /// Whether the line below a pcs or crm command is its rest. That can look like an assignment to a variable that is never used, or
+    /// like a harmless program, if a resource has the name of one.
+    private boolean lacksBackslash(SimpleCommand command, boolean isHarmless) {
+        int above = command.firstLine() - 1;
+        while (above > 0 && lines.get(above - 1).isBlank()) {
+            above--;
+        }
+        if (commands.isEmpty() || commands.getLast().lastLine() < above || commands.getLast().lastLine() >= command.firstLine()
+                || command.words().isEmpty()) {
+            return false;
+        }
+        boolean isAdjacent = commands.getLast().lastLine() == command.firstLine() - 1;
+        ShellWord first = command.words().getFirst();
+        List<String> words = command.outline();
+        if (first.isAssignment() && (words.isEmpty() || isHarmless)) {
+            return words.isEmpty() && !isUsed(first) && (isAdjacent || Character.isLowerCase(first.outline().charAt(0)));
+        }
+        if (KnownCommands.isClusterTool(words)) {
+            return false;
+        }
+        boolean hasOnlyEarlierWords = isAdjacent && words.stream().allMatch(word -> arguments.contains(word) || word.contains("="));
+        return hasOnlyEarlierWords || (!isHarmless && ShellLines.startsWithArgument(lines.get(command.firstLine() - 1)));
+    }
+
+    private static boolean hasSecondCommand(List<String> words) {
+        return IntStream.range(1, words.size() - 2).filter(index -> words.get(index).equals(words.getFirst()))
+                .anyMatch(index -> KnownCommands.CHANGES_THE_CLUSTER.has(words.subList(index, words.size())));
     }
 
     private boolean isUsed(ShellWord assignment) {
@@ -225,6 +251,7 @@ public final class ShellScript {
         if (savesCib(command)) {
             words.add(variables.text(command.outputs().getFirst()));
         }
+        arguments.addAll(words);
         boolean isCrm = words.getFirst().equals("crm");
         boolean loads = isCrm && (words.contains("load") || words.contains("-f") || words.contains("--file"));
         Optional<Input> input = isCrm ? input(command, pipedFrom) : Optional.empty();

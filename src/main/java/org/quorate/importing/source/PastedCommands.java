@@ -45,7 +45,7 @@ public record PastedCommands(Design design, List<String> changes, List<FileProbl
         if (source.files().stream().noneMatch(PastedCommands::isCommands)) {
             return refused(design, "The text has no command that changes a cluster. Start each command with pcs or crm.");
         }
-        if (source.files().size() > 1) {
+        if (source.files().stream().filter(file -> !Form.of(file.text()).isSupplement()).count() > 1) {
             return refused(design, "The text has both commands and configuration files. Paste only the commands.");
         }
         try {

@@ -2,17 +2,20 @@ package org.quorate.importing.source;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.importing.Form;
 import org.quorate.importing.NamedText;
+import org.quorate.importing.Omissions;
 import org.quorate.importing.draft.LineLedger;
 import org.quorate.importing.draft.SkipReason;
 import org.quorate.importing.shell.KnownCommands;
@@ -20,6 +23,7 @@ import org.quorate.importing.shell.ShellLines;
 import org.quorate.importing.source.PrintedTexts.Printed;
 import org.quorate.importing.source.Transcript.Entry;
 import org.quorate.importing.source.Transcript.Kind;
+import org.quorate.importing.survey.MachineText;
 
 /// Chooses which parts of a pasted text describe the cluster: its commands, or the listings that they printed. Each part keeps its line
 /// numbers and goes to a reader; all other lines are listed as skipped.
@@ -28,7 +32,10 @@ final class PastedText {
     private static final Pattern FILTER = Pattern.compile("\\|\\s*(?:[ef]?grep|head|tail)\\b");
 
     private final String name;
+    private final List<String> prompted;
     private final List<String> lines;
+    /// the indexes of the lines that belong to a listing or file
+    private final BitSet read = new BitSet();
     private final List<Entry> entries;
     private final List<Entry> changes;
     private final LineLedger ledger = new LineLedger();
@@ -38,30 +45,58 @@ final class PastedText {
     private final Map<Form, String[]> listings = new EnumMap<>(Form.class);
     private boolean hasUnappliedChanges;
 
-    private PastedText(String name, Transcript transcript) {
+    private PastedText(String name, List<String> prompted) {
+        Transcript transcript = Transcript.of(prompted);
         this.name = name;
+        this.prompted = prompted;
         lines = transcript.lines();
         entries = transcript.entries();
         changes = entries.stream().filter(entry -> entry.kind() == Kind.CONFIGURING).toList();
     }
 
-    /// @return empty if the text has no configuration
-    static Optional<Source> read(String name, List<String> original) {
-        List<Integer> ofPager = Prompts.ofPager(original);
-        List<String> content = new ArrayList<>(original);
-        ofPager.forEach(index -> content.set(index, ""));
-        PastedText text = new PastedText(name, Transcript.of(content));
-        LineLedger pager = new LineLedger();
-        ofPager.forEach(index -> pager.skipped(index + 1, index + 1, SkipReason.PAGER));
+    /// @return the file itself if it has no configuration
+    static Source read(NamedText file) {
+        CleanText clean = new CleanText(file.text(), isCorosyncFile(file.name()));
+        PastedText text = new PastedText(file.name(), clean.lines());
+        List<NamedText> hosts = text.cutHosts();
         text.choose(text.printed());
-        text.listings.values().forEach(kept -> text.files.add(new NamedText(name, String.join("\n", kept))));
-        List<FileProblem> told = new ArrayList<>(text.warnings);
-        Stream.concat(text.ledger.skippedLines(content, 0).stream(), pager.skippedLines(original, 0).stream())
-                .forEach(skipped -> told.add(skipped.in(name)));
-        return text.files.isEmpty() ? Optional.empty() : Optional.of(new Source(text.files, told));
+        text.listings.values().forEach(kept -> text.files.add(new NamedText(file.name(), String.join("\n", kept))));
+        text.files.addAll(hosts);
+        List<FileProblem> doubts = DoubtfulLines.skipped(text.lines, text.entries, text.read, text.files.isEmpty());
+        List<FileProblem> told = Stream.of(doubts, text.warnings, clean.problems(), text.ledger.skippedLines(clean.lines(), 0))
+                .flatMap(List::stream).map(problem -> problem.in(file.name())).toList();
+        return new Source(text.files.isEmpty() ? List.of(file) : text.files, told);
+    }
+
+    /// Corosync would refuse the prose and the invisible characters in its own file, so they are faults to report.
+    private static boolean isCorosyncFile(String name) {
+        return name.endsWith("corosync.conf");
+    }
+
+    /// Takes the entries of `/etc/hosts` out of the text, as one file for each host that a prompt names.
+    private List<NamedText> cutHosts() {
+        Map<String, StringBuilder> byHost = new LinkedHashMap<>();
+        String host = "";
+        for (Entry entry : entries) {
+            host = isText(entry) ? host : lines.get(entry.from()).contains("ssh ") ? "" : Prompts.host(prompted.get(entry.from()));
+            if (isText(entry) || lines.get(entry.from()).contains("/etc/hosts")) {
+                for (int index = entry.from(); index < entry.to(); index++) {
+                    String line = lines.get(index).replaceFirst("^(?: {4}|\\t)", "");
+                    if (MachineText.isHostsEntry(line)) {
+                        byHost.computeIfAbsent(host, _ -> new StringBuilder()).append(line).append('\n');
+                        lines.set(index, "");
+                        ledger.applied(index + 1, index + 1);
+                    }
+                }
+            }
+        }
+        return byHost.entrySet().stream().map(hosts -> new NamedText(name, hosts.getValue().toString(), hosts.getKey())).toList();
     }
 
     private List<Printed> printed() {
+        if (isCorosyncFile(name) && entries.size() == 1 && Form.of(String.join("\n", lines)) == Form.COROSYNC) {
+            return List.of(new Printed(Form.COROSYNC, 0, lines, ""));
+        }
         List<Printed> printed = new ArrayList<>();
         String command = "";
         for (Entry entry : entries) {
@@ -83,10 +118,18 @@ final class PastedText {
                 latest.stream().filter(each -> each.form().isConfiguration() && each.form() != Form.PCS_STATUS).toList();
         boolean usesCommands = commandsShowMore(configurations);
         Set<Printed> kept = Set.copyOf(latest);
+        List<String> sections = latest.stream().flatMap(Printed::sections).toList();
+        boolean isOneFileInPieces = latest.stream().filter(each -> each.form() == Form.COROSYNC).count() > 1
+                && Set.copyOf(sections).size() == sections.size() && sections.size() > 1;
         for (Printed each : printed) {
+            IntStream.range(0, each.lines().size()).filter(i -> !each.lines().get(i).isBlank()).forEach(i -> read.set(each.from() + i));
             if (kept.contains(each) && (!usesCommands || each.form() == Form.COROSYNC && !isExcerptOrOutdated(each))) {
-                use(each);
+                use(each, each.form().isListing() || (each.form() == Form.COROSYNC && isOneFileInPieces));
             } else {
+                if (each.form() == Form.COROSYNC && each.command().isEmpty()) {
+                    warnings.add(new FileProblem(Severity.WARNING, each.from() + 1, 0,
+                            "This part of corosync.conf is not imported. Import the complete file as it is after the commands."));
+                }
                 ledger.skipped(each.from() + 1, each.to(), usesCommands ? SkipReason.COMMAND_OUTPUT : SkipReason.SUPERSEDED);
             }
         }
@@ -97,6 +140,8 @@ final class PastedText {
             if (isText(entry) || entry.kind() == Kind.FAILED) {
                 skipRest(entry, entry.kind() == Kind.FAILED ? SkipReason.FAILED_COMMAND
                         : entry.kind() == Kind.OUTPUT ? SkipReason.COMMAND_OUTPUT : SkipReason.TEXT);
+            } else if (entry.kind() == Kind.REPEATED) {
+                skipRest(entry, SkipReason.REPEATED);
             } else if (usesCommands) {
                 useCommand(entry);
             } else if (entry.kind() == Kind.CONFIGURING && entry.from() >= listed) {
@@ -141,21 +186,27 @@ final class PastedText {
     /// Guides show a few lines of a corosync.conf, and a later command may change the file.
     private boolean isExcerptOrOutdated(Printed file) {
         return file.lines().stream().noneMatch(line -> line.matches("\\s*(?:nodelist\\b.*|Nodes:)"))
-                || file.lines().stream().anyMatch(line -> line.matches("\\s*\\[?\\.\\.\\.\\]?\\s*"))
+                || file.lines().stream().anyMatch(Omissions::areIn)
                 || changes.stream().anyMatch(entry -> entry.from() > file.from()
                         && KnownCommands.CHANGES_COROSYNC.has(ShellLines.outline(lines.get(entry.from()))));
     }
 
-    private void use(Printed printed) {
+    /// @param isPart whether it is read together with the other blocks of its form
+    private void use(Printed printed, boolean isPart) {
         if (FILTER.matcher(printed.command()).find()) {
             warnings.add(new FileProblem(Severity.WARNING, printed.from() + 1, 0,
                     "This output is filtered, so findings about missing settings can be false. Import the complete output.", name));
         }
-        if (printed.form().isListing()) {
+        warnings.addAll(DoubtfulLines.joined(printed));
+        if (isPart) {
             keep(printed.form(), printed.from(), printed.lines());
         } else {
-            ledger.applied(printed.from() + 1, printed.to());
+            markApplied(printed.from(), printed.lines());
             String text = "\n".repeat(printed.from()) + String.join("\n", printed.lines()) + (printed.to() == lines.size() ? "" : "\n");
+            if (printed.form() == Form.COROSYNC && !isCorosyncFile(name)) {
+                warnings.addAll(Omissions.warnings(text));
+                text = Omissions.without(text);
+            }
             files.add(new NamedText(name, PastedTextExtractor.withoutBlanksBefore(text)));
         }
     }
@@ -189,7 +240,11 @@ final class PastedText {
             return blank;
         });
         System.arraycopy(kept.toArray(String[]::new), 0, text, from, kept.size());
-        ledger.applied(from + 1, from + kept.size());
+        markApplied(from, kept);
+    }
+
+    private void markApplied(int from, List<String> kept) {
+        IntStream.range(0, kept.size()).filter(i -> !kept.get(i).isBlank()).forEach(i -> ledger.applied(from + i + 1, from + i + 1));
     }
 
     private void skipRest(Entry entry, SkipReason reason) {

@@ -2,18 +2,23 @@ package org.quorate.importing.source;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.importing.Form;
 import org.quorate.importing.ansible.HaClusterVariables;
+import org.quorate.importing.crmsh.CrmConfiguration;
+import org.quorate.importing.pcs.PcsConfig;
+import org.quorate.importing.shell.ShellLines;
 
-/// Finds the CIBs, listings and configuration files in the text between commands.
+/// Cuts the text between commands into CIBs, corosync.conf, listings and prose.
 final class PrintedTexts {
 
     /// @param from    the index of the first line
-    /// @param lines   without the indentation that all lines of a listing share
+    /// @param lines   without the indentation that all lines of a listing share; prose between them is blank
     /// @param command the command that printed it; empty if unknown
     record Printed(Form form, int from, List<String> lines, String command) {
 
@@ -31,6 +36,11 @@ final class PrintedTexts {
             };
         }
 
+        /// The names of its sections of corosync.conf.
+        Stream<String> sections() {
+            return lines.stream().filter(PrintedTexts::startsSection).map(line -> line.replaceAll("\\W", ""));
+        }
+
         long resources() {
             return count(RESOURCE);
         }
@@ -46,7 +56,13 @@ final class PrintedTexts {
     private static final Pattern NODE = Pattern.compile("node ");
     private static final Pattern RESOURCE = Pattern.compile("\\s*+(?:Resource: \\S+ \\(class=|<?primitive )");
     /// a line of a letter; a heading of pcs is none
-    private static final Pattern PROSE = Pattern.compile("(?!\\w+:$|No |Target)\\p{Lu}[^={}]*|-- ?");
+    private static final Pattern PROSE = Pattern.compile("(?!\\w+:$|No |Target|Quorum:)\\p{Lu}[^={}]*|-- ?");
+    /// an empty, indented or continued line, a comment, XML or JSON
+    private static final Pattern NO_PROSE = Pattern.compile("|[\\s#<{\\[].*|.*\\\\\\s*+");
+    private static final Pattern SECTION = Pattern.compile(
+            "\\s*+(?:totem|nodelist|quorum|logging|system|resources|service|uidgid|nozzle)\\s*+\\{");
+    /// what corosync.conf has between its sections
+    private static final Pattern TOP_LEVEL = Pattern.compile("\\s*+(?:#.*|[\\w.-]++:\\s*+\\S++\\s*+|[^{}]*+[{}].*)?");
 
     private final List<String> lines;
     private final String command;
@@ -67,6 +83,22 @@ final class PrintedTexts {
         return texts.found;
     }
 
+    /// Whether a section of corosync.conf starts in the line.
+    static boolean startsSection(String line) {
+        return SECTION.matcher(line).lookingAt();
+    }
+
+    /// The index after the brace that closes the section, or `to` if there is none.
+    static int endOfSection(List<String> lines, int from, int to) {
+        long depth = 0;
+        int end = from;
+        do {
+            String line = lines.get(end++).replaceFirst("^\\s*+#.*", "");
+            depth += line.chars().filter(c -> c == '{').count() - line.chars().filter(c -> c == '}').count();
+        } while (depth > 0 && end < to);
+        return end;
+    }
+
     /// XML ends with its root element, and a second `Cluster Name:` starts another listing.
     private void divide(int first, int to) {
         int from = first;
@@ -79,6 +111,14 @@ final class PrintedTexts {
                 from = IntStream.range(line, to).filter(each -> lines.get(each).contains(closing)).findFirst().orElse(to - 1) + 1;
                 found.add(new Printed(Form.CIB, line, lines.subList(line, from), command));
                 line = from - 1;
+            } else if (startsSection(lines.get(line))) {
+                int start = line;
+                while (start > from && TOP_LEVEL.matcher(lines.get(start - 1)).matches() && !isIndentedOption(start - 1, line)) {
+                    start--;
+                }
+                text(from, start);
+                from = corosync(start, line, to);
+                line = from - 1;
             } else if (CLUSTER_NAME.matcher(lines.get(line)).lookingAt()) {
                 if (isNamed) {
                     text(from, line);
@@ -88,6 +128,43 @@ final class PrintedTexts {
             }
         }
         text(from, to);
+    }
+
+    /// Such a line is the end of a listing.
+    private boolean isIndentedOption(int index, int section) {
+        return indent(lines.get(index)) > indent(lines.get(section)) && lines.get(index).matches("\\s*+[^#].*:.*");
+    }
+
+    /// Takes the sections from `first` on, and what is between them, up to the next listing or the final prose.
+    ///
+    /// @return the index after the block
+    private int corosync(int from, int first, int to) {
+        List<String> block = new ArrayList<>(lines.subList(from, first));
+        int end = first;
+        boolean isProse = false;
+        for (int line = first; line < to && !startsListing(lines.get(line)); line = from + block.size()) {
+            String text = lines.get(line);
+            if (text.stripTrailing().endsWith("{") || startsSection(text)) {
+                end = endOfSection(lines, line, to);
+                block.addAll(lines.subList(line, end));
+                isProse = false;
+            } else {
+                isProse |= !text.isBlank() && !text.matches("\\s*+#.*|.*[{}].*") && isProse(text);
+                block.add(isProse ? "" : text);
+                end = isProse ? end : line + 1;
+            }
+        }
+        found.add(new Printed(Form.COROSYNC, from, block.subList(0, end - from), command));
+        return end;
+    }
+
+    private static boolean startsListing(String line) {
+        return XML.matcher(line).lookingAt() || (Form.of(line.strip()).isListing() && !Prose.isSentence(line));
+    }
+
+    private static boolean isProse(String line) {
+        return Prose.isSentence(line) || line.matches("\\p{L}++(?: \\p{L}++){2,}+:?\\s*+")
+                || (PROSE.matcher(line).matches() && Form.of(line) == Form.UNKNOWN);
     }
 
     /// The name of the element that starts in a line, or after the XML declaration in that line.
@@ -110,27 +187,64 @@ final class PrintedTexts {
         }
     }
 
-    /// Takes a listing without the sentences before and after it.
+    /// Takes a listing without the prose around it and between its parts.
     ///
     /// @return whether there is one
     private boolean listing(int from, int to) {
-        int first = IntStream.range(from, to).filter(this::isListed).findFirst().orElse(to);
-        int end = IntStream.iterate(to - 1, line -> line >= first, line -> line - 1).filter(this::isListed).findFirst().orElse(to - 1) + 1;
+        List<String> listed = withoutProse(lines.subList(from, to));
+        int first = 0;
+        int end = listed.size();
+        while (first < end && !isListed(listed.get(first))) {
+            first++;
+        }
+        while (end > first && !isListed(listed.get(end - 1))) {
+            end--;
+        }
         // a sentence directly below a listing may be a line of it that is not understood
-        while (end < to && !lines.get(end).isBlank()) {
+        while (end < listed.size() && !listed.get(end).isBlank()) {
             end++;
         }
-        String text = String.join("\n", lines.subList(first, end)).stripIndent();
-        Form form = Form.of(text);
+        List<String> block = unindented(listed.subList(first, end));
+        Form form = Form.of(String.join("\n", block));
         if (form.isListing() && form != Form.PCS_COMMANDS) {
-            found.add(new Printed(form, first, List.of(text.split("\n", -1)), command));
+            found.add(new Printed(form, from + first, block, command));
             return true;
         }
         return false;
     }
 
-    private boolean isListed(int index) {
-        String line = lines.get(index);
-        return !line.isBlank() && !(PROSE.matcher(line).matches() && Form.of(line) == Form.UNKNOWN);
+    /// Blanks each paragraph that starts with a sentence, up to a line that is indented or starts a listing.
+    private static List<String> withoutProse(List<String> text) {
+        List<String> listed = new ArrayList<>(text);
+        boolean isProse = false;
+        for (int index = 0; index < text.size(); index++) {
+            String line = text.get(index);
+            boolean startsParagraph = index == 0 || text.get(index - 1).isBlank();
+            boolean mayBeProse = (isProse || startsParagraph) && !NO_PROSE.matcher(line).matches();
+            isProse = mayBeProse && (Prose.isSentence(line) || (isProse && !startsListing(line) && !ShellLines.isCrmStatement(line)));
+            if (isProse) {
+                listed.set(index, "");
+            }
+        }
+        return listed;
+    }
+
+    /// Text that is copied out of an indented block often lacks the indentation of its first line.
+    private static List<String> unindented(List<String> text) {
+        List<String> others = text.stream().skip(1).filter(line -> !line.isBlank()).toList();
+        int indent = others.stream().mapToInt(PrintedTexts::indent).min().orElse(0);
+        boolean isShifted = others.stream().anyMatch(line -> indent(line) == indent && PcsConfig.isSection(line.strip()));
+        return isShifted ? text.stream().map(line -> line.substring(Math.min(indent, indent(line)))).toList()
+                : List.of(String.join("\n", text).stripIndent().split("\n", -1));
+    }
+
+    private static int indent(String line) {
+        return line.length() - line.stripLeading().length();
+    }
+
+    /// crmsh ignores the case of its keywords.
+    private static boolean isListed(String line) {
+        boolean mayBeProse = PROSE.matcher(line).matches() && !CrmConfiguration.is(line.toLowerCase(Locale.ROOT));
+        return !line.isBlank() && !(mayBeProse && Form.of(line) == Form.UNKNOWN);
     }
 }

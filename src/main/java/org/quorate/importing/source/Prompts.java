@@ -1,6 +1,5 @@
 package org.quorate.importing.source;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,14 +12,16 @@ import org.quorate.importing.shell.ShellLines;
 /// Recognises the shell prompts of one text.
 final class Prompts {
 
-    /// `[root@n1 ~]#`, `root@n1:/etc#`, `n1:~ #`
-    private static final Pattern FULL = Pattern.compile("\\s*+(?:\\[[\\w.-]++@[\\w.-]++[ :][^\\]]{0,80}\\] ?[#$]"
-            + "|[\\w.-]++@[\\w.-]++[^#$\"<>]{0,80}[#$]|[\\w.-]++:[~/][^#$\"<>]{0,80}[#>])(?: (.*)|((?:sudo|pcs|crm) .*))?");
+    /// `(venv)`, `[10:42:07]`
+    private static final String DECORATION = "\\s*+(?:\\([\\w.-]{1,40}\\) ?|\\[?\\d\\d:\\d\\d(?::\\d\\d)?\\]? ){0,2}";
+    /// `[root@n1 ~]#`, `root@n1:/etc#`, `n1:~ #`, and the arrows of zsh
+    private static final Pattern FULL = Pattern.compile(DECORATION + "(?:\\[[\\w.-]++@[\\w.-]++[ :][^\\]]{0,80}\\] ?[#$]"
+            + "|[\\w.-]++@[\\w.-]++[^#$\"<>]{0,80}[#$]|[\\w.-]++:[~/][^#$\"<>]{0,80}[#>]|\u279c  \\S++|[\u279c\u276f\u2192])"
+            + "(?: (.*)|((?:sudo|pcs|crm) .*))?");
     /// `$`, `#`, `node1#`, `[all]#`. Other text can look the same, so a known command must follow.
-    private static final Pattern SHORT = Pattern.compile("\\s*+((?:\\[[^\\]]{1,40}\\] ?|[\\w.@:~/-]{1,40}+ ?)?[#$%>]) *(.*)");
+    private static final Pattern SHORT = Pattern.compile(DECORATION + "((?:\\[[^\\]]{1,40}\\] ?|[\\w.@:~/-]{1,40}+ ?)?[#$%>]) *(.*)");
+    private static final Pattern HOST = Pattern.compile(DECORATION + "(?:\\[?[\\w.-]++@|(?=[\\w.-]++:[~/]))([\\w.-]++)");
     private static final Pattern SHELL_SYNTAX = Pattern.compile("(?:[A-Za-z_]\\w*=|\\./|for \\w+ in |while .*; *do|if .*; *then).*");
-    /// `(END)`, `cib.txt (END)`, `lines 1-40/40 (END)`. Other prompts of a pager show that text is missing.
-    private static final Pattern PAGER_END = Pattern.compile("\\s*+(?:[\\w./-]++ )??(?:lines \\d++-\\d++/\\d++ )?\\(END\\)\\s*+");
     private static final String HASH = "#";
 
     /// the short prompts that precede a pcs or crm command somewhere
@@ -58,18 +59,10 @@ final class Prompts {
                 || !line.stripLeading().startsWith(">") && typed(line).filter(ShellLines::isClusterCommand).isPresent();
     }
 
-    /// Returns the indexes of the lines with which a pager marks the end of a text and fills the screen above that mark.
-    static List<Integer> ofPager(List<String> lines) {
-        List<Integer> found = new ArrayList<>();
-        boolean isAtEnd = false;
-        for (int index = lines.size() - 1; index >= 0; index--) {
-            String line = lines.get(index);
-            isAtEnd = PAGER_END.matcher(line).matches() || isAtEnd && line.strip().equals("~");
-            if (isAtEnd) {
-                found.add(index);
-            }
-        }
-        return found;
+    /// The host that the prompt of a line names, or an empty string.
+    static String host(String line) {
+        Matcher host = HOST.matcher(line);
+        return host.lookingAt() ? host.group(1) : "";
     }
 
     /// Whether the line is a pcs or crm command behind a comment sign.
@@ -77,7 +70,7 @@ final class Prompts {
         return line.stripLeading().startsWith(HASH) && KnownCommands.configures(ShellLines.outline(line.replaceFirst("[\\s#]+", "")));
     }
 
-    private static boolean isCommand(String text) {
+    static boolean isCommand(String text) {
         List<String> words = ShellLines.outline(text);
         if (KnownCommands.isClusterTool(words)) {
             return ShellLines.isClusterCommand(text);

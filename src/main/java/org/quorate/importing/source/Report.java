@@ -277,6 +277,8 @@ final class Report {
         String file = name + "/" + path;
         try {
             Source.text(file, Packing.unpacked(in)).files().forEach(text -> add(text, node(path), rank));
+        } catch (NoConfigurationException _) {
+            // a log or a note
         } catch (UnusableFileException none) {
             told.add(none.problems().getFirst().in(file));
         } catch (IOException damaged) {

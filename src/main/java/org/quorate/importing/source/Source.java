@@ -128,6 +128,10 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
         }
         TextEncoding.Decoded decoded = DesignFile.decode(name, bytes);
         Source copied = PastedTextExtractor.of(new NamedText(name, decoded.text()));
+        List<FileProblem> errors = copied.told().stream().filter(problem -> problem.severity() == Severity.ERROR).toList();
+        if (!errors.isEmpty()) {
+            throw new NoConfigurationException(name, errors);
+        }
         Source all = new Source(copied.files(),
                 Stream.concat(decoded.notes().stream().map(note -> note.in(name)), copied.told().stream()).toList());
         return all.files().size() < 2 ? all : Report.ofOneCluster(name, all);
@@ -154,6 +158,8 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
                 if (Form.of(file.files().getFirst().text()).isOfCluster()) {
                     sources.add(file);
                 }
+            } catch (NoConfigurationException _) {
+                // a note beside the files of the cluster
             } catch (UnusableFileException none) {
                 // a report or a picture beside a cluster's files is nothing to remark on
                 if (!FileNames.of(path).matches("(?is).*\\.(pdf|png)")) {

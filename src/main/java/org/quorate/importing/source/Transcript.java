@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.importing.Form;
+import org.quorate.importing.Omissions;
 import org.quorate.importing.ansible.HaClusterVariables;
 import org.quorate.importing.shell.KnownCommands;
 import org.quorate.importing.shell.ShellLines;
@@ -21,6 +22,8 @@ final class Transcript {
         COMMAND,
         /// a command whose output reports an error
         FAILED,
+        /// a command that a guide or a reply shows a second time
+        REPEATED,
         /// what follows a command, up to the next one
         OUTPUT,
         /// prose, and anything before the first command
@@ -49,10 +52,6 @@ final class Transcript {
     /// A command starts with a name in lower case, a path, an assignment or shell syntax. `key: value` and `key = value` do not.
     private static final Pattern COMMAND_SHAPE = Pattern.compile("\\s*+(?:[A-Za-z_]\\w*+\\+?=|\\w++\\(\\)|[$\"'({}]|\\[\\[? |[.:] "
             + "|(?:[a-z_]|\\.{0,2}/|~/)[\\w./+-]*+(?![:,=]| +[={:](?: |$))).*");
-    /// the rest of a command whose line was wrapped without a backslash
-    private static final Pattern WRAPPED = Pattern.compile("\\s*+(?:(?:op|meta|params|rule) |--?[a-z]|[\\w.#-]++=).*");
-    /// a command behind a number, a bullet or an unknown prompt
-    private static final Pattern LABELLED = Pattern.compile("\\s*+(?:\\S++\\s++){1,2}?((?:sudo )?(?:pcs|crm) .*[^.:\\s])\\s*");
     private static final Pattern ERROR = Pattern.compile("(?i)\\s*error:.*|-?bash: .*(?:command not found|syntax error.*)");
     private static final Pattern DONE_ANYWAY =
             Pattern.compile("Do you still want to commit.* y(?:es)?\\s*|Error: .* is not running on any node");
@@ -63,17 +62,21 @@ final class Transcript {
     private final GuideSentences sentences;
     private final List<Entry> entries = new ArrayList<>();
     private final boolean hasBareCommands;
+    private final boolean isShellScript;
     private Context context;
     private boolean inFence;
     /// the words of the latest command
     private List<String> latest = List.of();
     /// the index of the next line with a certain prompt, which no command extends beyond
     private int nextPrompt;
+    /// the index of the next code fence or prompt
+    private int nextBlock;
 
     private Transcript(List<String> text) {
         original = text;
         lines = new ArrayList<>(text);
         prompts = new Prompts(text);
+        isShellScript = text.getFirst().startsWith("#!");
         int first = IntStream.range(0, text.size()).filter(index -> ShellLines.isClusterCommand(text.get(index))).findFirst().orElse(0);
         hasBareCommands =
                 ShellLines.hasClusterChanges(String.join("\n", text.stream().filter(line -> prompts.typed(line).isEmpty()).toList()));
@@ -90,6 +93,7 @@ final class Transcript {
             index = transcript.read(index);
         }
         transcript.markFailures();
+        transcript.markRepetitions();
         return transcript;
     }
 
@@ -147,15 +151,19 @@ final class Transcript {
             entries.add(new Entry(Kind.TEXT, 0, lines.size()));
             return lines.size();
         }
-        int end = index;
-        while (end < lines.size() && !startsOrEndsBlock(lines.get(end))) {
-            end++;
-        }
+        int end = nextBlock(index);
         if (!HaClusterVariables.isDocument(String.join("\n", lines.subList(index, end)))) {
             return index;
         }
         entries.add(new Entry(Kind.TEXT, index, end));
         return end;
+    }
+
+    private int nextBlock(int index) {
+        while (nextBlock < index || (nextBlock < lines.size() && !startsOrEndsBlock(lines.get(nextBlock)))) {
+            nextBlock++;
+        }
+        return nextBlock;
     }
 
     private boolean startsOrEndsBlock(String line) {
@@ -164,7 +172,11 @@ final class Transcript {
 
     private int withoutPrompt(int index) {
         String line = lines.get(index);
-        boolean followsChange = !entries.isEmpty() && entries.getLast().kind() == Kind.CONFIGURING;
+        if (PrintedTexts.startsSection(line)) {
+            int end = PrintedTexts.endOfSection(lines, index, nextBlock(index));
+            IntStream.range(index, end).forEach(this::text);
+            return end;
+        }
         if (ShellLines.isClusterCommand(line)) {
             context = context == Context.SESSION || !hasBareCommands ? context : Context.SCRIPT;
             return command(index, end(index));
@@ -173,10 +185,10 @@ final class Transcript {
             entries.add(new Entry(Kind.CONFIGURING, index, ShellLines.lastContinuedLine(lines, index)));
             return entries.getLast().to();
         }
-        Matcher labelled = LABELLED.matcher(line);
-        boolean hidesCommand = !line.stripLeading().startsWith("#") && labelled.matches()
-                && KnownCommands.configures(ShellLines.outline(labelled.group(1)));
-        if (followsChange && WRAPPED.matcher(line).matches() || hidesCommand || isScriptLine(line)) {
+        boolean hidesCommand = !line.stripLeading().startsWith("#") && ShellLines.mentionsChange(line);
+        boolean continuesCommands = (ShellLines.startsWithArgument(line) || (context == Context.SCRIPT && Omissions.areIn(line)))
+                && followsChange();
+        if (((hidesCommand || continuesCommands) && !Prose.isSentence(line)) || isScriptLine(line)) {
             context = context == Context.SCRIPT_OUTPUT ? Context.SCRIPT : context;
             return command(index, end(index));
         }
@@ -184,6 +196,10 @@ final class Transcript {
             context = Context.SCRIPT_OUTPUT;
         }
         return text(index);
+    }
+
+    private boolean followsChange() {
+        return entries.reversed().stream().filter(entry -> !isBlank(entry)).limit(1).anyMatch(entry -> entry.kind() == Kind.CONFIGURING);
     }
 
     private boolean isScriptLine(String line) {
@@ -196,7 +212,8 @@ final class Transcript {
         if (context == Context.SCRIPT_OUTPUT || KnownCommands.EDITOR.has(latest)) {
             return isKnown && hasShape || context == Context.SCRIPT && line.stripLeading().startsWith("#");
         }
-        return line.stripLeading().startsWith("#") || isKnown || hasShape && !(ShellLines.isCrmStatement(line) && printsOrOpensFile());
+        boolean isPrinted = ShellLines.isCrmStatement(line) && printsOrOpensFile();
+        return line.stripLeading().startsWith("#") || isKnown || (hasShape && !isPrinted && (isShellScript || !Prose.isSentence(line)));
     }
 
     /// Statements follow a call of crm without a command, stand between crm commands, or are the content of a file that crm loads.
@@ -268,6 +285,24 @@ final class Transcript {
                 if (output.stream().anyMatch(ERROR.asMatchPredicate()) && output.stream().noneMatch(DONE_ANYWAY.asMatchPredicate())) {
                     entries.set(i, new Entry(Kind.FAILED, command.from(), command.to()));
                 }
+            }
+        }
+    }
+
+    /// Marks the changes after a piece of prose that are the same as the last changes before it.
+    private void markRepetitions() {
+        List<Integer> changes = IntStream.range(0, entries.size()).filter(i -> entries.get(i).kind() == Kind.CONFIGURING).boxed().toList();
+        List<String> texts = changes.stream().map(entries::get)
+                .map(entry -> String.join(" ", lines.subList(entry.from(), entry.to())).replaceAll("^\\s*sudo |[\\s\\\\]+", " ").strip())
+                .toList();
+        for (int next = 1; next < changes.size(); next++) {
+            boolean followsProse = entries.subList(changes.get(next - 1), changes.get(next)).stream()
+                    .anyMatch(entry -> entry.kind() == Kind.TEXT && !isBlank(entry));
+            int count = followsProse ? next - texts.subList(0, next).lastIndexOf(texts.get(next)) : next + 1;
+            if (count <= Math.min(next, texts.size() - next) && texts.subList(next - count, next).equals(texts.subList(next, next
+                    + count))) {
+                changes.subList(next, next + count)
+                        .forEach(i -> entries.set(i, new Entry(Kind.REPEATED, entries.get(i).from(), entries.get(i).to())));
             }
         }
     }

@@ -26,7 +26,7 @@ final class Interfaces {
     private static final Pattern LINK = Pattern.compile("\\d+: ([^\\s:@]+)(?:@([^\\s:]+))?: <([^>]*)>(?:.*? master (\\S+))?");
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\d+: (\\S+))? +inet(6?) ([\\da-f.:]+)/(\\d{1,3}) .*?scope global([^\\\\]*)");
-    private static final Pattern HOST =
+    static final Pattern HOST =
             Pattern.compile("((?:\\d{1,3}\\.){3}\\d{1,3}|[\\da-f]{4}:[\\da-f:]+|::1)[ \\t]++(?!dev |via )([A-Za-z][\\w. \\t-]*+)(?:#.*)?$");
     private static final Pattern OTHER_NAME = Pattern.compile(" +altname (\\S+)");
     private static final Pattern LOCAL_ADDRESS =

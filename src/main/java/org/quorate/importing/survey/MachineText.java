@@ -48,6 +48,11 @@ public record MachineText(String text) {
         return Domain.is(lines) ? lines + new Domain(text).diskText() : lines;
     }
 
+    /// Whether the line is an entry of `/etc/hosts`.
+    public static boolean isHostsEntry(String line) {
+        return Interfaces.HOST.matcher(line).lookingAt();
+    }
+
     /// Whether it says anything that belongs to one machine alone.
     public boolean hasHardware() {
         return cores().isPresent() || memory().isPresent() || !new Interfaces(text).addresses().isEmpty();

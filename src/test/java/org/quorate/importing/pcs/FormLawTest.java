@@ -31,7 +31,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
 /// A script, the CIB that the installed pcs builds from it, and the `pcs config` listing of that CIB get the same findings.
-class FormLawTest {
+public class FormLawTest {
 
     private static final Rules RULES = Rules.standard();
     private static final Path PARTS = Path.of("src/test/resources/importing/forms/script-parts.txt");
@@ -129,7 +129,7 @@ class FormLawTest {
         return differences;
     }
 
-    private static String script(Random random) throws IOException {
+    public static String script(Random random) throws IOException {
         List<String> parts = List.of(Files.readString(PARTS).strip().split("\n\n"));
         List<String> others = new ArrayList<>(parts.subList(2, parts.size()));
         Collections.shuffle(others, random);

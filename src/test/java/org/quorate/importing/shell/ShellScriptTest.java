@@ -66,7 +66,7 @@ class ShellScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pcs resource enable $R", "pcs resource enable $(cat name)", "pcs resource enable `cat name`",
-            "pcs resource enable <name>", "pcs resource create ip IPaddr2 ip=<your address> nic=eth0", "pcs resource enable web{1,2}",
+            "pcs resource enable <name>", "pcs resource create ip IPaddr2 ip=<your address> nic=eth0", "pcs resource enable web{1,2}{a,b}",
             "pcs resource enable 'web", "R=web; read R; pcs resource enable $R", "R=web; R=$(hostname); pcs resource enable $R",
             "for r in a b; do\n  if true; then pcs resource enable a; fi\n  pcs resource enable b\ndone",
             "f() {\n pcs resource enable a\n}",
