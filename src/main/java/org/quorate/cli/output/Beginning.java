@@ -32,7 +32,7 @@ public record Beginning(FoundState found, boolean isAsFound, Facts facts) {
     /// The condition of a verdict without events.
     String condition() {
         if (isAsFound) {
-            return isRecovering() ? "After the pending actions" : "Without any event";
+            return found.recovery().text().isPresent() ? "After the pending actions" : "Without any event";
         }
         return found.entries().isEmpty() ? "Without any event" : "With all nodes up";
     }

@@ -15,6 +15,7 @@ import org.quorate.simulate.found.BlockedResource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -37,6 +38,10 @@ record PlacementText(WhatIf whatIf, Outcome outcome, Optional<Beginning> start, 
         List<String> results = new ArrayList<>();
         if (!blocked.isEmpty()) {
             results.add(Names.listed(blocked, NAMED) + Count.form(blocked.size(), " stays blocked", " stay blocked"));
+        }
+        List<String> unpromoted = start.filter(Beginning::isAsFound).map(each -> each.found().recovery().unpromoted()).orElse(List.of());
+        if (!unpromoted.isEmpty()) {
+            results.add(Names.listed(unpromoted, NAMED) + " " + ServiceEffect.State.UNPROMOTED.text(unpromoted.size()));
         }
         if (!stopped.isEmpty()) {
             results.add(Names.listed(stopped, NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped"));

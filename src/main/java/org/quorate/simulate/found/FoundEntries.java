@@ -1,6 +1,8 @@
 package org.quorate.simulate.found;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +19,7 @@ import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
+import org.quorate.text.UtcTime;
 
 /// Puts a [FoundState] into words. Subjects with the same detail share an entry. A current failure and a pending stop are always listed;
 /// otherwise a resource appears only under its worst kind.
@@ -25,6 +28,8 @@ final class FoundEntries {
     private static final int NAMED = 3;
     private static final int KINDS_IN_HEADLINE = 3;
     private static final int NAMED_IN_HEADLINE = 2;
+    /// More failures are listed without their results and times, so that similar ones share an entry.
+    private static final int MOST_WITH_RESULT = 10;
 
     private record Key(Kind kind, String detail) {}
 
@@ -117,12 +122,20 @@ final class FoundEntries {
         if (subjects.keySet().stream().anyMatch(key -> key.kind().isFailure())) {
             found.survivors().stopping().forEach(this::addStopping);
         }
-        found.withoutPrimary().forEach(name -> add(Kind.UNPROMOTED, "", name));
+        found.withoutPrimary().forEach(name -> add(Kind.UNPROMOTED, whyUnpromoted(name), name));
         found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
         for (List<FailedOperation> ofResource : Groups.of(found.failures(), FailedOperation::resource)) {
             addResource(Kind.FAILED_EARLIER, detail(ofResource), ofResource.getFirst().resource());
         }
+    }
+
+    private String whyUnpromoted(String resource) {
+        if (!found.recovery().unpromoted().contains(resource)) {
+            return "";
+        }
+        return found.survivors().canBePromoted(resource) ? "Pacemaker plans no promotion."
+                : "Each promotion score is negative or missing. Pacemaker promotes no instance until a score changes.";
     }
 
     private void addBlocked() {
@@ -186,14 +199,22 @@ final class FoundEntries {
                 .map(FailedOperation::node).toList();
         boolean lacksQuorum = found.survivors().stopForQuorum();
         if (lacksQuorum || !failedOn.containsAll(nodes)) {
-            String cause = lacksQuorum ? " Cause: %s.".formatted(Reason.QUORUM.text()) : "";
+            String cause = lacksQuorum ? " Cause: %s.".formatted(Reason.QUORUM.text())
+                    : found.survivors().stopsOnRetry(name) ? " Pacemaker plans the stop only after the fencing has failed." : "";
             add(Kind.STOPPING, "Still active on %s.%s".formatted(hosts(nodes), cause), name);
         }
     }
 
     private String detail(List<FailedOperation> failures) {
         List<String> operations = failures.stream().map(FailedOperation::operation).distinct().toList();
-        return "The %s failed on %s.".formatted(listed(operations), hosts(failures.stream().map(FailedOperation::node).toList()));
+        String where = "The %s failed on %s".formatted(listed(operations), hosts(failures.stream().map(FailedOperation::node).toList()));
+        if (found.failures().size() > MOST_WITH_RESULT) {
+            return where + ".";
+        }
+        FailedOperation last = Collections.max(failures, Comparator.comparing(each -> each.time().orElse(Instant.EPOCH)));
+        String when = last.time().map(time -> " at " + UtcTime.of(time)).orElse("");
+        String particulars = last.result().isEmpty() ? when : when + ": " + last.result();
+        return where + (failures.size() > 1 && !particulars.isEmpty() ? ", most recently" : "") + particulars + ".";
     }
 
     private void addInstances(Kind kind, String detail, String resource, List<String> nodes) {

@@ -187,7 +187,7 @@ public final class FoundState {
     }
 
     private RecoveryOutlook findOutlook() {
-        return RecoveryOutlook.of(this, present, status.plan(), recovered.start().assignment());
+        return RecoveryOutlook.of(this, status, recovered.start().assignment());
     }
 
     /// What is wrong, the worst first; empty for a healthy cluster.

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Node;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.ReportedStatus;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Count;
@@ -30,8 +32,11 @@ import org.quorate.text.Names;
 /// @param lastStopped the blocked or waiting resources whose working instances all stop, with the hosts of these instances
 /// @param down    the guest nodes that do not start again after their fencing
 /// @param disconnected the remote nodes that are online now, and whose connection stops
+/// @param unpromoted the resources that run without a primary afterwards, although the configuration asks for one
+/// @param remarks the primaries that are lost, and the assumptions, in sentences
 public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> actions, List<String> stopped, List<String> blocked,
-        List<String> waiting, Map<String, List<String>> lastStopped, List<String> down, List<String> disconnected) {
+        List<String> waiting, Map<String, List<String>> lastStopped, List<String> down, List<String> disconnected,
+        List<String> unpromoted, List<String> remarks) {
 
     private static final int NAMED = 3;
 
@@ -39,6 +44,9 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         MOVE("moves"),
         RESTART("restarts"),
         START("starts"),
+        /// Other instances continue.
+        STOP("stops some instances of"),
+        DEMOTE("demotes"),
         PROMOTE("promotes");
 
         private final String verb;
@@ -49,7 +57,9 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
     }
 
     /// @param after the placement once the recovery is stable
-    static RecoveryOutlook of(FoundState found, Assignment present, Assignment plan, Assignment after) {
+    static RecoveryOutlook of(FoundState found, ReportedStatus status, Assignment after) {
+        Assignment present = status.present();
+        Assignment plan = status.plan();
         List<String> blocked = found.blocked().stream().map(BlockedResource::resource).distinct().toList();
         List<String> running = resources(found, after, Placed::runs);
         List<String> active = resources(found, present, Placed::runs);
@@ -57,25 +67,38 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         List<String> held = resources(found, after, placed -> placed.stuck() || placed.reason().equals(Optional.of(Reason.HELD)));
         Map<Action, List<String>> actions = new EnumMap<>(Action.class);
         Map<String, Set<String>> nodesBefore = nodes(found, present, Placed::runs);
+        Map<String, Set<String>> working = nodes(found, present,
+                placed -> placed.runsOn().filter(node -> found.survivors().isClean(node) && status.state().node(node).online())
+                        .isPresent());
         Map<String, Set<String>> nodesAfter = nodes(found, after, Placed::runs);
         Map<String, Set<String>> promotedBefore = nodes(found, present, RecoveryOutlook::isPromoted);
         Map<String, Set<String>> promotedAfter = nodes(found, after, RecoveryOutlook::isPromoted);
         List<String> starting = resources(found, plan, Placed::starts);
+        List<String> continuing = resources(found, plan, placed -> placed.runs() || placed.stuck());
         for (String name : running) {
             if (blocked.contains(name) || waiting.contains(name)) {
                 continue;
             }
             if (gainsNode(name, nodesBefore, nodesAfter)) {
                 add(actions, gainsNode(name, nodesAfter, nodesBefore) ? Action.MOVE : Action.START, name);
-            } else if (starting.contains(name)) {
-                add(actions, Action.RESTART, name);
+            } else {
+                if (starting.contains(name) || !continuing.contains(name)) {
+                    add(actions, Action.RESTART, name);
+                }
+                if (gainsNode(name, nodesAfter, working) && !held.contains(name)) {
+                    add(actions, Action.STOP, name);
+                }
             }
             if (gainsNode(name, promotedBefore, promotedAfter)) {
                 add(actions, Action.PROMOTE, name);
+            } else if (promotedBefore.getOrDefault(name, Set.of()).stream().filter(nodesAfter.getOrDefault(name, Set.of())::contains)
+                    .anyMatch(node -> !promotedAfter.getOrDefault(name, Set.of()).contains(node))) {
+                add(actions, Action.DEMOTE, name);
             }
         }
+        List<String> unmanaged = found.unmanaged();
         List<String> stopped = active.stream().filter(name -> !running.contains(name) && !held.contains(name) && !waiting.contains(name)
-                && !blocked.contains(name)).toList();
+                && !blocked.contains(name) && !unmanaged.contains(name)).toList();
         List<String> fenced = found.fencing().stream().filter(PendingFencing::canSucceed).map(PendingFencing::node).toList();
         Map<String, List<String>> lastStopped = new LinkedHashMap<>();
         found.survivors().stopping().forEach((name, nodes) -> {
@@ -86,7 +109,21 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         List<String> down = found.fencing().stream().filter(found.survivors()::staysDown).map(PendingFencing::node).toList();
         List<String> disconnected = present.nodes().keySet().stream()
                 .filter(name -> found.isOnlineRemote(name) && stops(after.place(name))).toList();
-        return new RecoveryOutlook(fenced, actions, stopped, blocked, waiting, lastStopped, down, disconnected);
+        List<String> unpromoted = after.nodes().keySet().stream().filter(status.state()::needsPrimary).map(found::resource).distinct()
+                .filter(name -> !promotedAfter.containsKey(name) && !held.contains(name)).toList();
+        List<String> remarks = new ArrayList<>();
+        add(remarks, "No instance of %s is promoted afterwards.",
+                unpromoted.stream().filter(name -> !found.withoutPrimary().contains(name)).toList());
+        Map<String, Set<String>> promotedByPlan = nodes(found, plan, RecoveryOutlook::isPromoted);
+        add(remarks, "The promotion of %s assumes that the agent sets a score after the start.", actions.getOrDefault(Action.PROMOTE, List
+                .of()).stream()
+                .filter(name -> gainsNode(name, promotedByPlan, promotedAfter)).toList());
+        if (found.fencing().stream().anyMatch(each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST)) {
+            remarks.add("This assumes that the fencing succeeds. The CIB does not show failed attempts: run 'pcs stonith history'.");
+        } else if (!fenced.isEmpty()) {
+            remarks.add("This assumes that the fencing succeeds.");
+        }
+        return new RecoveryOutlook(fenced, actions, stopped, blocked, waiting, lastStopped, down, disconnected, unpromoted, remarks);
     }
 
     private static boolean stops(@Nullable Placed placed) {
@@ -147,6 +184,7 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
         add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
         add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + " for a fencing that fails.", waiting);
+        sentences.addAll(remarks);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 

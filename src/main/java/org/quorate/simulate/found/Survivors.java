@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Placed;
@@ -48,7 +49,7 @@ final class Survivors {
 
     private void addPresent(String instance, String node) {
         String resource = found.resource(instance);
-        if (isClean(node)) {
+        if (isClean(node) && status.state().node(node).online()) {
             working.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(node);
         }
         if (found.placement().promoted().contains(instance)) {
@@ -66,7 +67,7 @@ final class Survivors {
         }
     }
 
-    private boolean isClean(String node) {
+    boolean isClean(String node) {
         return found.fencing(node).isEmpty();
     }
 
@@ -89,6 +90,19 @@ final class Survivors {
             }
         });
         return stopping;
+    }
+
+    /// Whether the next transition leaves a resource alone, which a later one stops because a fencing has failed.
+    boolean stopsOnRetry(String resource) {
+        return found.fencing().stream().anyMatch(fencing -> !fencing.canSucceed()) && status.plan().places().entrySet().stream()
+                .filter(each -> found.resource(each.getKey()).equals(resource) && !each.getValue().before().isEmpty())
+                .allMatch(each -> each.getValue().runs() && !each.getValue().starts());
+    }
+
+    /// Whether an active instance has a promotion score that allows its promotion.
+    boolean canBePromoted(String resource) {
+        return status.present().nodes().entrySet().stream().anyMatch(each -> found.resource(each.getKey()).equals(resource)
+                && Stream.of(each.getValue(), found.host(each.getValue())).anyMatch(node -> status.allowsPromotion(each.getKey(), node)));
     }
 
     boolean stopForQuorum() {

@@ -34,6 +34,8 @@ record Activity(List<Integer> nodes, Role role, Role next, Set<Mark> marks, Set<
         UNMANAGED,
         /// its failures are to be ignored
         FAILURE_IGNORED,
+        /// the status has no score that allows its promotion
+        UNFIT,
         /// a start is under way
         START_PENDING,
         /// it cannot be migrated although it might be configured to

@@ -24,6 +24,9 @@ import org.quorate.model.Value;
 /// Writes into a configuration what its agents will not do, so that any scheduler plans without it.
 final class AgentLimits {
 
+    /// Marks a clone whose `promoted-max` is the agent's limit, and not the configured one.
+    static final String FEWER_PROMOTED = "agent-promotes-fewer";
+
     private AgentLimits() {
     }
 
@@ -62,7 +65,8 @@ final class AgentLimits {
                 .flatMap(clone -> Stream.concat(Stream.of(0).filter(_ -> AgentNeeds.listsNoNode(facts, primitive)),
                         AgentDemand.unmet(facts.resources(), primitive).stream().flatMap(demand -> demand.promoted().stream().boxed()))
                         .filter(most -> most < clone.promotedMax())
-                        .min(Comparator.naturalOrder()).map(most -> withMeta(clone, "promoted-max", most.toString())));
+                        .min(Comparator.naturalOrder())
+                        .map(most -> withMeta(withMeta(clone, "promoted-max", most.toString()), FEWER_PROMOTED, "true")));
     }
 
     private static Resource withMeta(Resource resource, String name, String value) {

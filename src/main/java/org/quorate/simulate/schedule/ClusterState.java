@@ -213,6 +213,22 @@ public final class ClusterState {
         return score == null ? permanentScore(primitive, node) : Scores.of(score);
     }
 
+    /// Whether an instance has had a negative promotion score, or none, since the status was saved.
+    public boolean isUnfit(String primitive, String node) {
+        int index = problem.node(node).map(SchedulerNode::index).orElse(-1);
+        return problem.instances(primitive).stream().flatMap(instance -> problem.item(instance).stream())
+                .filter(item -> activity(item).marks().contains(Activity.Mark.UNFIT) && activity(item).nodes().contains(index))
+                .anyMatch(item -> forbidsPromotion(item, index));
+    }
+
+    boolean forbidsPromotion(Item item, int node) {
+        String permanent = problem.nodes.get(node).attributes().get(item.scoreAttribute());
+        Map<String, String> attributes = node(node).attributes();
+        String score = attributes.getOrDefault("master-" + activity(item).name().orElse(item.id),
+                attributes.getOrDefault(item.scoreAttribute(), permanent));
+        return score == null || Scores.of(score) < 0;
+    }
+
     /// Returns the promotion score in the configuration of a node; 0 if there is none.
     public int permanentScore(String primitive, String node) {
         return problem.node(node).map(found -> found.attributes().get("master-" + primitive)).map(Scores::of).orElse(0);
@@ -491,7 +507,8 @@ public final class ClusterState {
 
     /// Whether an instance belongs to a promotable clone, and neither `target-role`, `promoted-max` nor a ticket asks for no primary.
     public boolean needsPrimary(String instance) {
-        return problem.item(instance).filter(item -> item.top().promotedMax > 0 && !item.orphan && item.targetRole == Role.UNKNOWN)
+        return problem.item(instance).filter(item -> item.top().promotedMax > 0 || item.top().meta.containsKey(AgentLimits.FEWER_PROMOTED))
+                .filter(item -> !item.orphan && (item.targetRole == Role.UNKNOWN || item.refusal != null))
                 .filter(item -> problem.tickets.stream()
                         .noneMatch(use -> item.isWithin(use.item().base) && (!isGranted(use.ticket()) || isStandby(use.ticket()))))
                 .isPresent();

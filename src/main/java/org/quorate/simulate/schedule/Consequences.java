@@ -49,7 +49,7 @@ final class Consequences {
     }
 
     private void clusterNode(int node) {
-        if (!nodes[node].online() && !(nodes[node].unclean() && problem.options.fencing())) {
+        if (!nodes[node].online() && !nodes[node].maintenance() && !(nodes[node].unclean() && problem.options.fencing())) {
             forget(node);
         }
     }

@@ -127,9 +127,14 @@ final class Item {
         return base.equals(resource) || parent != null && parent.isWithin(resource);
     }
 
+    /// Returns the name under which the status records it. Only instances of a unique clone have their number there.
+    String historyName() {
+        return unique ? id : base;
+    }
+
     /// Returns the name of the node attribute with the promotion score.
     String scoreAttribute() {
-        return "master-" + (unique ? id : base);
+        return "master-" + historyName();
     }
 
     boolean isBundled() {

@@ -2,9 +2,9 @@ package org.quorate.simulate.schedule;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,25 +26,23 @@ import org.quorate.model.CibBoolean;
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
         List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked, List<FenceTarget> stuck) {
 
+    /// Counts all lost nodes as fenced.
+    public static LiveClusterState asReported(Facts facts, XmlElement cib) {
+        return of(ReportedStatus.of(facts, cib), List.of());
+    }
+
+    /// Running resources keep the scores and attributes that their agents have reported.
+    ///
     /// @param stuck the cluster and remote nodes whose fencing fails
     public static LiveClusterState of(ReportedStatus status, List<FenceTarget> stuck) {
-        return of(status, stuck, Startup::from);
-    }
-
-    /// Counts all lost nodes as fenced. Running resources keep the scores and attributes that their agents have reported.
-    public static LiveClusterState asReported(Facts facts, XmlElement cib) {
-        return of(ReportedStatus.of(facts, cib), List.of(), Startup::asReported);
-    }
-
-    private static LiveClusterState of(ReportedStatus status, List<FenceTarget> stuck, Function<ClusterState, Startup> settling) {
-        ClusterState read = status.state();
+        ClusterState read = withLastingBans(status.state());
         SchedulingProblem problem = read.problem();
         List<String> unfenced = stuck.stream().map(FenceTarget::node).toList();
         List<String> fenced = status.targets().stream().filter(target -> target.kind() == Node.Kind.CLUSTER && !stuck.contains(target))
                 .map(FenceTarget::node).toList();
         ClusterState known = read.without(fenced);
         List<String> forbidden = StoppedByFailure.forbidden(known);
-        Startup start = stuck.isEmpty() ? settling.apply(known.banning(forbidden)) : stalled(read.banning(forbidden), fenced, unfenced);
+        Startup start = stuck.isEmpty() ? Startup.asReported(known.banning(forbidden)) : stalled(read.banning(forbidden), fenced, unfenced);
         return new LiveClusterState(start,
                 set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
                 set(problem, node -> known.node(node.index()).standby() || isSetWhileAway(known, node, "standby")),
@@ -54,12 +52,28 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
                 names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known), stuck);
     }
 
+    /// A hard error, such as a missing agent, bans a resource until a cleanup. Later states have no history, so this adds a fail count.
+    private static ClusterState withLastingBans(ClusterState status) {
+        List<String> handled = Stream.concat(StoppedByFailure.forbidden(status).stream(), blocked(status).stream()).toList();
+        ClusterState state = status;
+        for (Item item : status.problem().items) {
+            for (int node : status.activity(item).bans().keySet()) {
+                if (item.isPrimitive() && item.container == null && !handled.contains(item.base) && !status.node(node).unclean()) {
+                    String failCount = "fail-count-%s#monitor_0".formatted(item.historyName());
+                    state = state.withAttributes(status.problem().nodes.get(node).name(), Map.of(failCount, "INFINITY"));
+                }
+            }
+        }
+        return state;
+    }
+
     /// A fencing that fails aborts its transition. Each retry is planned anew, and can stop a resource for a move that never completes.
     private static Startup stalled(ClusterState status, List<String> fenced, List<String> unfenced) {
         ClusterState state = status.beyondFencing(unfenced);
         Assignment plan = Scheduler.assign(state.problem(), state);
         while (true) {
-            ClusterState after = state.running(plan).without(fenced);
+            ClusterState after = new Settling(state.problem(), Optional.of(new ReportedAttributes(state))).running(state, plan)
+                    .without(fenced);
             ClusterState retry = after.losing(unfenced).banning(status.banned()).beyondFencing(unfenced);
             Assignment reduced = plan.withStopsOf(Scheduler.assign(state.problem(), retry));
             if (reduced.equals(plan)) {

@@ -1,6 +1,10 @@
 package org.quorate.simulate.schedule;
 
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.agents.SecretParameters;
 import org.quorate.analysis.Durations;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Numbers;
@@ -24,6 +28,12 @@ record Operation(XmlElement xml, String key, String task, int call, int status, 
     static final int NO_DEVICE = 10;
     static final int NO_SECRETS = 11;
 
+    private static final Map<Integer, String> STATUS_TEXTS = Map.of(2, "timed out", NOT_SUPPORTED, "not supported", NOT_INSTALLED,
+            "not installed", NOT_CONNECTED, "not connected", NO_DEVICE, "no fence device", NO_SECRETS, "secrets unavailable");
+    private static final Map<Integer, String> RESULT_TEXTS = Map.of(1, "error", 2, "invalid parameter", 3, "not implemented", 4,
+            "insufficient privileges", 5, "not installed", 6, "not configured", 7, "not running", 8, "promoted",
+            9, "failed while promoted");
+
     static Operation of(XmlElement xml) {
         String transition = xml.attribute("transition-key").orElse("");
         String[] parts = transition.split(":");
@@ -35,6 +45,20 @@ record Operation(XmlElement xml, String key, String task, int call, int status, 
 
     private static int number(XmlElement xml, String attribute, int otherwise) {
         return Numbers.integer(CibTree.text(xml, attribute)).orElse(otherwise);
+    }
+
+    /// `timed out (No answer from the peer)`. Empty for a generic error without a reason.
+    String resultText() {
+        String text = STATUS_TEXTS.getOrDefault(status, RESULT_TEXTS.getOrDefault(result, "exit code " + result));
+        String reason = xml.attribute("exit-reason").orElse("").replaceAll("[\\s\\p{Cc}]+", " ").strip();
+        if (reason.isEmpty()) {
+            return result == 1 && !STATUS_TEXTS.containsKey(status) ? "" : text;
+        }
+        return "%s (%s)".formatted(text, SecretParameters.upToSecret(reason));
+    }
+
+    Optional<Instant> time() {
+        return changed > 0 ? Optional.of(Instant.ofEpochSecond(changed)) : Optional.empty();
     }
 
     boolean isProbe() {

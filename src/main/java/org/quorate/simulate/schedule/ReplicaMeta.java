@@ -11,7 +11,6 @@ final class ReplicaMeta {
     private static final String PRIMARY = "replica-primary";
     private static final String SCORE = "replica-score-";
     private static final String SETS = "replica-sets-";
-    private static final String TRACKED = "replica-tracked";
 
     private ReplicaMeta() {
     }
@@ -19,9 +18,6 @@ final class ReplicaMeta {
     static Map<String, String> of(ReplicaSet set) {
         Map<String, String> meta = new LinkedHashMap<>();
         set.primary().ifPresent(node -> meta.put(PRIMARY, node));
-        if (set.hasKnownRules()) {
-            meta.put(TRACKED, "true");
-        }
         for (String node : set.nodes()) {
             set.score("stale").filter(_ -> set.isRecordedAsStale(node)).or(() -> set.limit(node))
                     .ifPresent(score -> meta.put(SCORE + node, score));
@@ -53,20 +49,5 @@ final class ReplicaMeta {
             }
         }
         return preferred;
-    }
-
-    /// Keeps the negative scores that the agents of running replicas have reported in a status.
-    static ClusterState keepingRefusals(ClusterState reported, ClusterState state) {
-        ClusterState kept = state;
-        for (Item item : state.problem().items) {
-            if (item.meta.containsKey(TRACKED) && reported.activity(item).role() == Role.UNPROMOTED) {
-                for (int index : reported.activity(item).nodes()) {
-                    String node = state.problem().nodes.get(index).name();
-                    int score = reported.promotionScore(item.base, node);
-                    kept = score < 0 ? kept.withAttributes(node, Map.of("master-" + item.base, String.valueOf(score))) : kept;
-                }
-            }
-        }
-        return kept;
     }
 }

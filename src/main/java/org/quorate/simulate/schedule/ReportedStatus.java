@@ -77,6 +77,11 @@ public record ReportedStatus(ClusterState state, List<FailedOperation> failures,
                 .filter(name -> !promoted.contains(name)).toList();
     }
 
+    /// Whether a node has a promotion score for an instance that is not negative.
+    public boolean allowsPromotion(String instance, String node) {
+        return !state.forbidsPromotion(problem().item(instance).orElseThrow(), problem().node(node).orElseThrow().index());
+    }
+
     /// Whether an instance is in the middle of a live migration, during which it counts as active on both nodes.
     public boolean isMigrating(String instance) {
         return problem().item(instance).flatMap(item -> state.activity(item).migration()).isPresent();

@@ -50,9 +50,10 @@ final class ResourceHistory {
 
     private void record(Failure failure) {
         Operation operation = failure.operation();
-        boolean isCurrent = found.onFail != OnFail.IGNORE && found.role.isAbove(Role.STOPPED);
+        boolean isCurrent = found.onFail != OnFail.IGNORE
+                && (found.role.isAbove(Role.STOPPED) || known.connected(found.item).anyMatch(remote -> remote.unclean));
         known.failures.add(new FailedOperation(known.problem.owner(found.item.id), operation.isProbe() ? "probe" : operation.task(),
-                known.name(node), isCurrent, failure.response() == OnFail.FENCE));
+                known.name(node), isCurrent, failure.response() == OnFail.FENCE, operation.resultText(), operation.time()));
     }
 
     private void operation(Operation operation, List<Operation> all) {

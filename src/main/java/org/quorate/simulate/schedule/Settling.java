@@ -17,6 +17,7 @@ final class Settling {
 
     /// a few more than guests, their services and promotion need
     private static final int MOST_TRANSITIONS = 6;
+    private static final List<Activity.Mark> LASTING = List.of(Activity.Mark.BLOCKED, Activity.Mark.FAILURE_IGNORED);
 
     private final SchedulingProblem problem;
     private final Optional<ReportedAttributes> reported;
@@ -67,7 +68,7 @@ final class Settling {
     }
 
     private ClusterState next(ClusterState start, ClusterState now, Assignment plan) {
-        ClusterState reached = reported.isPresent() ? running(now, plan) : ReplicaMeta.keepingRefusals(start, running(now, plan));
+        ClusterState reached = running(now, plan);
         List<String> banned = start.banned();
         return banned.isEmpty() ? reached : reached.banning(banned);
     }
@@ -96,21 +97,21 @@ final class Settling {
         for (Item item : problem.items) {
             Placed placed = assignment.place(item.id);
             int node = item.isPrimitive() && placed != null && placed.runs() ? index(placed.node().orElseThrow()) : -1;
-            if (node < 0) {
+            if (reported.isPresent() && placed != null && placed.reason().equals(Optional.of(Reason.HELD))) {
+                running[item.index] = before.activity(item);
+            } else if (node < 0) {
                 before.activity(item).lock().or(() -> ShutdownLocks.created(before, item))
                         .ifPresent(lock -> running[item.index] = Activity.locked(lock));
             } else {
                 Role role = placed.role() == Role.PROMOTED ? Role.PROMOTED : item.top().promotable ? Role.UNPROMOTED : Role.STARTED;
-                Activity was = before.activity(item);
-                boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
-                Activity now = Activity.running(node, role);
-                running[item.index] = isBlocked ? now.marked(Activity.Mark.BLOCKED) : now;
+                running[item.index] = continued(before, item, Activity.running(node, role), scored(item, node, assignment));
                 String name = problem.nodes.get(node).name();
                 if (!item.sets.isEmpty()) {
                     ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute,
                             before.limits().attributes(name).getOrDefault(attribute, usual)));
                 }
-                if (item.top().promotable && !item.withoutRoles) {
+                boolean keepsScore = reported.isEmpty() && running[item.index].marks().contains(Activity.Mark.UNFIT);
+                if (item.top().promotable && !item.withoutRoles && !keepsScore) {
                     set(told, item, node, scored(item, node, assignment), item.scoreAttribute(),
                             role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));
                 }
@@ -134,6 +135,22 @@ final class Settling {
             seen.add(state.with(attributes));
         }
         return before.consistent(seen, List.of(running));
+    }
+
+    /// Adds what the status says of an instance for as long as it stays on its node.
+    private Activity continued(ClusterState before, Item item, Activity running, int scoreHolder) {
+        Activity was = before.activity(item);
+        if (!was.nodes().containsAll(running.nodes())) {
+            return running;
+        }
+        Activity continued = running;
+        for (Activity.Mark mark : LASTING) {
+            continued = was.marks().contains(mark) ? continued.marked(mark) : continued;
+        }
+        boolean isRecorded = (reported.isPresent() || was.marks().contains(Activity.Mark.UNFIT))
+                && !was.marks().contains(Activity.Mark.STOP);
+        boolean isUnfit = isRecorded && running.role() == Role.UNPROMOTED && before.forbidsPromotion(item, scoreHolder);
+        return isUnfit ? continued.marked(Activity.Mark.UNFIT) : continued;
     }
 
     private int index(String node) {

@@ -13,7 +13,7 @@ import org.quorate.model.Numbers;
 /// Source: lib/pengine/unpack.c (`process_rsc_state`, `check_operation_expiry`)
 ///
 /// @param node    the remote or guest node that is down for this reason
-/// @param retryAt when Pacemaker starts the primitive again; empty if it needs a cleanup, or if the status has no time of the failure
+/// @param retryAt when Pacemaker starts the primitive again; empty if it needs a cleanup, or if that time is unknown or has passed
 /// @param expires whether its failures expire at all
 public record StoppedByFailure(String resource, Optional<String> node, Optional<Instant> retryAt, boolean expires) {
 
@@ -40,7 +40,8 @@ public record StoppedByFailure(String resource, Optional<String> node, Optional<
                 TreeSet<Instant> expiries = expires ? expiries(status, item) : new TreeSet<>();
                 // A ban from all nodes ends with its first part.
                 Instant retryAt = isForbidden ? expiries.pollLast() : expiries.pollFirst();
-                stopped.add(new StoppedByFailure(item.id, node, Optional.ofNullable(retryAt), expires));
+                stopped.add(new StoppedByFailure(item.id, node, Optional.ofNullable(retryAt).filter(status.problem().now::isBefore),
+                        expires));
             }
         }
         return stopped;

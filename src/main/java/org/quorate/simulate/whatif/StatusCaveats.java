@@ -1,11 +1,8 @@
 package org.quorate.simulate.whatif;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.quorate.analysis.Gap;
 import org.quorate.simulate.quorum.Tally;
@@ -14,13 +11,12 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.StoppedByFailure;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.UtcTime;
 
 /// States what a prediction assumes about the nodes and resources that are down in the cluster status.
 final class StatusCaveats {
 
     private static final int NAMED = 3;
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private StatusCaveats() {
     }
@@ -65,7 +61,8 @@ final class StatusCaveats {
             return Optional.empty();
         }
         List<String> nodes = stopped.stream().map(each -> each.node().orElseThrow()).toList();
-        String retry = stopped.getFirst().expires() ? "Pacemaker tries to reconnect " + firstRetry(stopped)
+        String retry = stopped.getFirst().expires() ? "Pacemaker tries to reconnect "
+                + firstRetry(stopped).orElse("once the node is fenced and the failure has expired")
                 : "Pacemaker may need a cleanup of %s to reconnect".formatted(resources(stopped));
         return Optional.of(new Gap("when %s will return".formatted(String.join(", ", nodes)), "not by itself",
                 "%s %s down. %s: assuming that %s".formatted(Names.listed(nodes, NAMED), Count.form(nodes.size(), "is", "are"), retry,
@@ -78,16 +75,16 @@ final class StatusCaveats {
         }
         return Optional.of(new Gap("whether failed resources start again", "no",
                 "%s %s stopped after a failure. Pacemaker tries again %s: assuming no restart".formatted(resources(stopped),
-                        Count.form(stopped.size(), "is", "are"), firstRetry(stopped))));
+                        Count.form(stopped.size(), "is", "are"), firstRetry(stopped).orElse("when the failure expires"))));
     }
 
     private static String resources(List<StoppedByFailure> stopped) {
         return Names.listed(stopped.stream().map(StoppedByFailure::resource).toList(), NAMED);
     }
 
-    private static String firstRetry(List<StoppedByFailure> stopped) {
+    private static Optional<String> firstRetry(List<StoppedByFailure> stopped) {
         Optional<Instant> first = stopped.stream().flatMap(each -> each.retryAt().stream()).min(Instant::compareTo);
-        return first.map(time -> Count.form(stopped.size(), "at ", "from ") + TIME.format(time)).orElse("when the failure expires");
+        return first.map(time -> Count.form(stopped.size(), "at ", "from ") + UtcTime.of(time));
     }
 
     private static Gap connecting(List<String> nodes) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.Placement;
@@ -74,7 +75,7 @@ class FoundStateTest {
     void aFailedStopRequiresFencing() throws Exception {
         FoundCibs cib = FoundCibs.lostNode().withNode2Online().withDeviceForRemote().withFailed("stop", 0);
 
-        assertThat(cib.found().failures()).containsExactly(new FailedOperation("app", "stop", "remote1", true, true));
+        assertThat(cib.found().failures()).containsExactly(new FailedOperation("app", "stop", "remote1", true, true, "", Optional.empty()));
         assertThat(entries(cib)).containsExactly("remote1 is unclean and waits for fencing. Cause: the stop of app has failed.",
                 "app has failed. The stop failed on remote1.");
     }
@@ -105,6 +106,37 @@ class FoundStateTest {
 
         assertThat(stopped.found().fencing("remote1")).isEmpty();
         assertThat(unprobed.found().fencing("remote1")).isPresent();
+    }
+
+    @Test
+    void theFailureThatMakesARemoteNodeUncleanIsCurrent() throws Exception {
+        FoundCibs cib = FoundCibs.read("lost-remote.xml");
+
+        assertThat(entries(cib)).contains("The connection to edge has failed. The monitor failed on ash at 2027-01-03 18:13:20 UTC: "
+                + "timed out (No answer from the peer).");
+        assertThat(entries(cib.with("No answer from the peer", "login&#10;with password=hunter2")).toString())
+                .contains("(login with password=(secret))").doesNotContain("hunter2");
+    }
+
+    @Test
+    void theRecoveryStatesThatItAssumesFencing() throws Exception {
+        FoundCibs cib = FoundCibs.read("lost-remote.xml").with("<cib ", "<cib execution-date='1799000900' ");
+
+        assertThat(cib.found().recovery().text()).contains("Pacemaker fences edge; moves ledger. This assumes that the fencing succeeds. "
+                + "The CIB does not show failed attempts: run 'pcs stonith history'.");
+        assertThat(StartState.of(cib.facts()).imported().orElseThrow().stopped()).as("the time of the reconnection has passed")
+                .singleElement().satisfies(edge -> assertThat(edge.retryAt()).isEmpty());
+    }
+
+    @Test
+    void aMissingAgentKeepsAResourceOffItsNode() throws Exception {
+        String agent = "<primitive id='new' class='ocf' provider='pacemaker' type='Dummy'/></resources>";
+        String onlyNode3 = "<rsc_location id='only' rsc='new' node='node3' score='1' resource-discovery='exclusive'/></constraints>";
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().with("</resources>", agent).with("</constraints>", onlyNode3)
+                .withHistory("node3", "new", "monitor", 0, 5);
+
+        assertThat(cib.found().recovery().started()).doesNotContain("new");
+        assertThat(Placement.estimate(cib.facts()).node("new")).isEmpty();
     }
 
     @Test

@@ -134,7 +134,8 @@ class LostInstancesTest {
         assertThat(entries(withLostGuest())).contains("The connection to guest1 has failed. The monitor failed on node2.",
                 "db on guest1 counts as active until fencing. Other instances still run.");
         assertThat(found.fullHeadline()).doesNotContain("connection", "waits for recovery");
-        assertThat(found.recovery().text().orElseThrow()).endsWith("guest1 stays down.");
+        assertThat(found.recovery().text().orElseThrow()).contains(". guest1 stays down.").endsWith(
+                "This assumes that the fencing succeeds.");
     }
 
     @Test

@@ -19,8 +19,16 @@ import org.xml.sax.SAXException;
 /// What crm_simulate reads from the status of a CIB.
 ///
 /// @param fenced the nodes that its transition fences; unfencing does not count
-/// @param active the [#place] of each active instance before that transition
-record PacemakersView(List<String> fenced, List<String> active) {
+/// @param active the active instances before that transition
+record PacemakersView(List<String> fenced, List<Instance> active) {
+
+    record Instance(String resource, String node, boolean isPromoted) {
+
+        @Override
+        public String toString() {
+            return resource + (isPromoted ? " promoted" : "") + " on " + node;
+        }
+    }
 
     /// Empty if crm_simulate refuses the CIB.
     static Optional<PacemakersView> of(Path cib, Path folder) throws IOException {
@@ -28,25 +36,26 @@ record PacemakersView(List<String> fenced, List<String> active) {
         if (!output.contains("<cluster_status")) {
             return Optional.empty();
         }
-        Element result = parse(output.substring(output.indexOf("<pacemaker-result")));
+        Element result = parse(output);
         List<String> fenced = within(result, "node_action").stream().filter(action -> action.getAttribute("task").matches(
                 "Fence \\((?!on\\)).*"))
                 .map(action -> action.getAttribute("node").replaceFirst(" .*", "")).toList();
-        List<String> active = new ArrayList<>();
-        for (Element resource : within(within(result, "cluster_status").getFirst(), "resource")) {
+        return Optional.of(new PacemakersView(fenced, active(result, "cluster_status")));
+    }
+
+    static List<Instance> active(Element result, String section) {
+        List<Instance> active = new ArrayList<>();
+        for (Element resource : within(within(result, section).getFirst(), "resource")) {
             boolean isPromoted = List.of("Promoted", "Master").contains(resource.getAttribute("role"));
             for (Element node : within(resource, "node")) {
-                active.add(place(Assignment.resource(resource.getAttribute("id")), node.getAttribute("name"), isPromoted));
+                active.add(new Instance(Assignment.resource(resource.getAttribute("id")), node.getAttribute("name"), isPromoted));
             }
         }
-        return Optional.of(new PacemakersView(fenced, active));
+        return active;
     }
 
-    static String place(String resource, String node, boolean isPromoted) {
-        return resource + (isPromoted ? " promoted" : "") + " on " + node;
-    }
-
-    private static Element parse(String xml) throws IOException {
+    static Element parse(String output) throws IOException {
+        String xml = output.substring(output.indexOf("<pacemaker-result"));
         try {
             return DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(new InputSource(new StringReader(xml)))
                     .getDocumentElement();
@@ -55,7 +64,7 @@ record PacemakersView(List<String> fenced, List<String> active) {
         }
     }
 
-    private static List<Element> within(Element parent, String name) {
+    static List<Element> within(Element parent, String name) {
         NodeList all = parent.getElementsByTagName(name);
         return IntStream.range(0, all.getLength()).mapToObj(index -> (Element) all.item(index)).toList();
     }

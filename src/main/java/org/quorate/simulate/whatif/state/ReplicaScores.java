@@ -55,8 +55,12 @@ public final class ReplicaScores {
         for (String node : state.problem().nodeNames()) {
             if (state.node(node).online() && (roles.containsKey(node) || replicas.members().contains(node))) {
                 Map<String, String> attributes = new HashMap<>(isUp(node) ? Map.of() : set.workerAttributes());
-                if (roles.get(node) != Role.PROMOTED || !isUp(node)) {
+                boolean keepsScore = promoted().isEmpty() && state.isUnfit(replicas.resource(), node);
+                if (!keepsScore && (roles.get(node) != Role.PROMOTED || !isUp(node))) {
                     attributes.put("master-" + replicas.resource(), score(node));
+                } else if (!keepsScore && state.promotionScore(replicas.resource(), node) > 0) {
+                    // A score from a cluster status can have another scale than those of the replicas.
+                    attributes.put("master-" + replicas.resource(), scores.promoted());
                 }
                 scored = scored.withAttributes(node, attributes);
             }
