@@ -71,7 +71,8 @@ class RecoveryStepsTest {
         List<String> steps = steps(banned());
 
         assertThat(steps).hasSize(2);
-        assertThat(steps.getFirst()).startsWith("Run pcs resource clear edge").contains("edge needs no fencing. Pacemaker fences cedar. This assumes that the fencing succeeds.");
+        assertThat(steps.getFirst()).startsWith("Run pcs resource clear edge")
+                .contains("edge needs no fencing. Pacemaker fences cedar. This assumes that the fencing succeeds.");
         assertThat(steps.getLast()).startsWith("Last resort, for a node that stays unclean: Power off edge manually.");
         assertThat(fenced(BANNED.toAbsolutePath())).containsExactlyInAnyOrder("cedar", "edge");
         assertThat(transition(obeyed(banned(), steps.getFirst()))).contains("Fence (reboot) cedar").containsPattern("Move +edge")
