@@ -30,7 +30,7 @@ record Interventions(Facts facts, FoundState found, ClusterCommands commands) {
     record Intervention(String instruction, String object, UnaryOperator<Elements> configuration, UnaryOperator<Status> status) {
 
         Intervention(String instruction, String command, UnaryOperator<Elements> configuration) {
-            this(instruction, command, configuration, UnaryOperator.identity());
+            this(instruction, "'" + command + "'", configuration, UnaryOperator.identity());
         }
     }
 
@@ -75,7 +75,7 @@ record Interventions(Facts facts, FoundState found, ClusterCommands commands) {
     Optional<Intervention> cleanUp() {
         List<String> failed = found.failures().stream().map(FailedOperation::resource).distinct().toList();
         return failed.isEmpty() ? Optional.empty()
-                : Optional.of(new Intervention("Find out why %s failed, repair the cause, and run " + commands.cleanUp() + ".",
+                : Optional.of(new Intervention("Find out why %s failed, repair the cause, and run '" + commands.cleanUp() + "'.",
                         Ranges.of(failed), UnaryOperator.identity(), status -> status.cleanedUp(found.failures())));
     }
 

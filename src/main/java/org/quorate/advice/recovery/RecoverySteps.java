@@ -69,7 +69,7 @@ public final class RecoverySteps {
         boolean needsHelp = trouble.lacksQuorum() || !trouble.names().isEmpty();
         List<Intervention> settings = needsHelp ? advise("", List.of(), possible.settings(trouble.names())) : List.of();
         if (settings.isEmpty() && trouble.unclean().isEmpty() && !found.recovery().fenced().isEmpty()) {
-            steps.add("Let Pacemaker fence %s, and check the result with %s.".formatted(Ranges.of(found.recovery().fenced()),
+            steps.add("Let Pacemaker fence %s, and check the result with '%s'.".formatted(Ranges.of(found.recovery().fenced()),
                     commands.status()));
         }
         List<Intervention> repairs =
@@ -82,6 +82,9 @@ public final class RecoverySteps {
         if (!unpromoted(found).isEmpty()) {
             steps.add("If %s still has no primary, look for the reason in the agent's log. ".formatted(Ranges.of(unpromoted(found)))
                     + "Do not force a promotion before you know which instance has the newest data.");
+        }
+        if (steps.isEmpty() && found.hasFailure()) {
+            steps.add("Check with '%s' whether Pacemaker has recovered.".formatted(commands.status()));
         }
     }
 
@@ -166,7 +169,7 @@ public final class RecoverySteps {
                 steps.add("Find out what still runs on %s. No setting or repair that Quorate has simulated ends the unclean state."
                         .formatted(Ranges.all(stuck)));
             }
-            String confirmation = " Only when a node is certainly off, run %s."
+            String confirmation = " Only when a node is certainly off, run '%s'."
                     .formatted(commands.confirmFencing(stuck.size() == 1 ? stuck.getFirst() : "NODE"));
             steps.add("Last resort, for a node that stays unclean: %s %s manually.%s".formatted(
                     hosts.isEmpty() ? "Stop the VM or container of" : "Power off", Ranges.all(stuck),

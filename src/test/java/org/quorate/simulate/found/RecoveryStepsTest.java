@@ -71,7 +71,7 @@ class RecoveryStepsTest {
         List<String> steps = steps(banned());
 
         assertThat(steps).hasSize(2);
-        assertThat(steps.getFirst()).startsWith("Run pcs resource clear edge")
+        assertThat(steps.getFirst()).startsWith("Run 'pcs resource clear edge'")
                 .contains("edge needs no fencing. Pacemaker fences cedar. This assumes that the fencing succeeds.");
         assertThat(steps.getLast()).startsWith("Last resort, for a node that stays unclean: Power off edge manually.");
         assertThat(fenced(BANNED.toAbsolutePath())).containsExactlyInAnyOrder("cedar", "edge");
@@ -85,7 +85,7 @@ class RecoveryStepsTest {
         FoundCibs later = new FoundCibs(banned().text().replaceFirst("(?s)join=\"down\" expected=\"member\">.*?</lrm>",
                 "join=\"down\" expected=\"down\">"));
 
-        assertThat(steps(later).getFirst()).startsWith("Run pcs resource clear edge");
+        assertThat(steps(later).getFirst()).startsWith("Run 'pcs resource clear edge'");
         assertThat(transition(obeyed(later, steps(banned()).getFirst()))).containsPattern("Start +edge").doesNotContain("Fence");
     }
 
@@ -174,8 +174,17 @@ class RecoveryStepsTest {
 
     @Test
     void aRecoveryThatSucceedsIsLeftToPacemaker() throws Exception {
-        assertThat(steps(withoutBans())).containsExactly("Let Pacemaker fence cedar, and check the result with pcs status --full.");
+        assertThat(steps(withoutBans())).containsExactly("Let Pacemaker fence cedar, and check the result with 'pcs status --full'.");
         assertThat(steps(FoundCibs.lostNode().withNode2Online())).isEmpty();
+    }
+
+    @Test
+    void aPromotionIsNotForced() throws Exception {
+        FoundCibs cib = new FoundCibs(Files.readString(BANNED.resolveSibling("no-primary.xml"))).with("<constraints>", """
+                <constraints><rsc_location id='never' rsc='db-clone'><rule id='r' role='Promoted' score='-INFINITY'>
+                <expression id='e' attribute='#uname' operation='defined'/></rule></rsc_location>""");
+
+        assertThat(steps(cib)).singleElement().asString().contains("db still has no primary", "Do not force a promotion");
     }
 
     @Test
