@@ -85,7 +85,7 @@ final class FoundSection {
         if (steps.isEmpty()) {
             return found.entries().isEmpty() ? List.of() : List.of("Check whether the state above is intended.");
         }
-        steps.set(0, "If the cluster is still as found: " + steps.getFirst());
+        steps.set(0, "If this state persists: " + steps.getFirst());
         return steps;
     }
 

@@ -57,6 +57,10 @@ final class FrontPage {
     /// No clock is asked, so that the same design gives the same bytes: the date is written by hand, like those of the signatures.
     private String reviewer() {
         String author = review.design().info().author();
+        if (author.isBlank() && review.isForOwner() && review.isOfCluster()) {
+            // The signatures have a line for the reviewer.
+            return "";
+        }
         return (author.isBlank() ? "" : "Author: " + author + " · ") + "Reviewed by %s on %s".formatted("_".repeat(28), "_".repeat(14));
     }
 

@@ -43,7 +43,7 @@ record Interventions(Facts facts, FoundState found, ClusterCommands commands) {
                 .filter(each -> each.subject() instanceof LocationConstraint.Named && concerns(each, troubled)).toList();
         List<LocationConstraint> leftOver = locations.stream().filter(LocationConstraint::isLeftByCommand).toList();
         for (List<LocationConstraint> ofResource : Groups.of(leftOver, LocationConstraint::resources)) {
-            all.add(new Intervention("Run %s, unless the bans left by manual moves are still needed.",
+            all.add(new Intervention("Run %s, unless the leftover bans are intended.",
                     commands.clear(ofResource.getFirst().resources().getFirst()),
                     elements -> elements.without(ofResource.stream().map(LocationConstraint::id).toList())));
         }

@@ -80,7 +80,7 @@ public final class RecoverySteps {
         addLastResort();
         cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(instructions(List.of(unproven))));
         if (!unpromoted(found).isEmpty()) {
-            steps.add("If %s still has no primary, look for the reason in the agent's log. ".formatted(Ranges.of(unpromoted(found)))
+            steps.add("Find out from the agent's log why %s has no primary. ".formatted(Ranges.of(unpromoted(found)))
                     + "Do not force a promotion before you know which instance has the newest data.");
         }
         if (steps.isEmpty() && found.hasFailure()) {
@@ -143,7 +143,7 @@ public final class RecoverySteps {
         return String.join(" ", sentences);
     }
 
-    private static String result(FoundState before, FoundState after) {
+    private String result(FoundState before, FoundState after) {
         List<String> sentences = new ArrayList<>();
         if (after.hasQuorum() && !before.hasQuorum()) {
             sentences.add("Quorum returns.");
@@ -152,7 +152,7 @@ public final class RecoverySteps {
         if (!spared.isEmpty()) {
             sentences.add("%s %s no fencing.".formatted(Ranges.of(spared), Count.form(spared.size(), "needs", "need")));
         }
-        after.recovery().text().ifPresent(sentences::add);
+        after.recovery().text(found.recovery().remarks()).ifPresent(sentences::add);
         return sentences.isEmpty() ? "Nothing stops or moves." : String.join(" ", sentences);
     }
 

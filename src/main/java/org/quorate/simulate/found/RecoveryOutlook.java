@@ -119,7 +119,7 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
                 .of()).stream()
                 .filter(name -> gainsNode(name, promotedByPlan, promotedAfter)).toList());
         if (found.fencing().stream().anyMatch(each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST)) {
-            remarks.add("This assumes that the fencing succeeds. The CIB does not show failed attempts: run 'pcs stonith history'.");
+            remarks.add("This assumes that the fencing succeeds. 'pcs stonith history' shows failed attempts.");
         } else if (!fenced.isEmpty()) {
             remarks.add("This assumes that the fencing succeeds.");
         }
@@ -166,6 +166,11 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
 
     /// `Pacemaker fences node2; moves web. db stays blocked.` Empty if nothing is pending.
     public Optional<String> text() {
+        return text(List.of());
+    }
+
+    /// The same without the remarks that the reader already has.
+    public Optional<String> text(List<String> stated) {
         List<String> clauses = new ArrayList<>();
         add(clauses, "fences %s", fenced);
         add(clauses, "stops %s", stopped);
@@ -184,7 +189,7 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
         add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
         add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + " for a fencing that fails.", waiting);
-        sentences.addAll(remarks);
+        remarks.stream().filter(remark -> !stated.contains(remark)).forEach(sentences::add);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 

@@ -123,7 +123,7 @@ class FoundStateTest {
         FoundCibs cib = FoundCibs.read("lost-remote.xml").with("<cib ", "<cib execution-date='1799000900' ");
 
         assertThat(cib.found().recovery().text()).contains("Pacemaker fences edge; moves ledger. This assumes that the fencing succeeds. "
-                + "The CIB does not show failed attempts: run 'pcs stonith history'.");
+                + "'pcs stonith history' shows failed attempts.");
         assertThat(StartState.of(cib.facts()).imported().orElseThrow().stopped()).as("the time of the reconnection has passed")
                 .singleElement().satisfies(edge -> assertThat(edge.retryAt()).isEmpty());
     }

@@ -72,7 +72,8 @@ class RecoveryStepsTest {
 
         assertThat(steps).hasSize(2);
         assertThat(steps.getFirst()).startsWith("Run 'pcs resource clear edge'")
-                .contains("edge needs no fencing. Pacemaker fences cedar. This assumes that the fencing succeeds.");
+                .endsWith("edge needs no fencing. Pacemaker fences cedar.");
+        assertThat(banned().found().recovery().text().orElseThrow()).contains("This assumes that the fencing succeeds.");
         assertThat(steps.getLast()).startsWith("Last resort, for a node that stays unclean: Power off edge manually.");
         assertThat(fenced(BANNED.toAbsolutePath())).containsExactlyInAnyOrder("cedar", "edge");
         assertThat(transition(obeyed(banned(), steps.getFirst()))).contains("Fence (reboot) cedar").containsPattern("Move +edge")
@@ -184,7 +185,7 @@ class RecoveryStepsTest {
                 <constraints><rsc_location id='never' rsc='db-clone'><rule id='r' role='Promoted' score='-INFINITY'>
                 <expression id='e' attribute='#uname' operation='defined'/></rule></rsc_location>""");
 
-        assertThat(steps(cib)).singleElement().asString().contains("db still has no primary", "Do not force a promotion");
+        assertThat(steps(cib)).singleElement().asString().contains("why db has no primary", "Do not force a promotion");
     }
 
     @Test
