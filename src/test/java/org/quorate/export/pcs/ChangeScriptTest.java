@@ -111,7 +111,7 @@ class ChangeScriptTest {
         Design four = Designs.cluster().named("").nodes(4).design();
 
         assertThat(ChangeScript.of(two, four, List.of(), ExportOptions.DEFAULT).text()).containsSubsequence(
-                "# Changes the cluster with pcs", "each link of node3",
+                "# Changes the cluster test with pcs", "each link of node3",
                 "pcs cluster node add node3 addr=node3 --enable --start --wait=180", "pcs cluster node add node4 addr=node4");
         assertThat(ownPart(four, two)).contains("pcs cluster node remove node4")
                 .doesNotContain("two_node");
