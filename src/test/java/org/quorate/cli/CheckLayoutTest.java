@@ -86,8 +86,14 @@ class CheckLayoutTest {
 
     @Test
     void noticesTakeAtMostThreeLines() {
-        String input = "# comment\nsystemctl start pcsd\n./one\n./two\npcs resource create app ocf:shop:app\n"
-                + "pcs stonith create fence fence_xvm\n";
+        String input = """
+                # comment
+                systemctl start pcsd
+                ./one
+                ./two
+                pcs resource create app ocf:shop:app
+                pcs stonith create fence fence_xvm
+                """;
         Answer brief = Answer.shown(Display.PLAIN, input, "check", "-", "--partly");
         assertThat(brief.out().lines().findFirst()).contains("Check incomplete: 0 errors, 0 warnings");
         assertThat((brief.out() + brief.err()).lines().skip(1).filter(line -> !line.isEmpty())).hasSize(3);

@@ -54,7 +54,8 @@ class OwnersPageTest {
     @Test
     void theGentlestRecoveryIsTheFirstStep() {
         assertThat(section(report(CASES + "recovery/banned-connection.xml"), "Next steps"))
-                .containsSubsequence("If this state persists: Run 'pcs resource clear edge'", "Simulated result", "Last resort", "Power off edge");
+                .containsSubsequence("If this state persists: Run 'pcs resource clear edge'", "Simulated result", "Last resort",
+                        "Power off edge");
     }
 
     @Test

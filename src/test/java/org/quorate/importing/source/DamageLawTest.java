@@ -69,7 +69,8 @@ class DamageLawTest {
             Topology expected = imported(lines);
             for (int round = 0; round < 2 * Damage.values().length; round++) {
                 // The second half of the rounds has another damage on top.
-                List<Damage> damages = new ArrayList<>(List.of(Damage.values()[round % Damage.values().length]));
+                List<Damage> kinds = List.of(Damage.values());
+                List<Damage> damages = new ArrayList<>(List.of(kinds.get(round % kinds.size())));
                 if (round >= Damage.values().length) {
                     damages.addFirst(Damage.WRAPPED_LINE);
                 }
