@@ -288,7 +288,7 @@ final class DesignFiles {
         log.ifPresentOrElse(held -> {
             problems.stream().filter(problem -> problem.severity() == Severity.ERROR)
                     .forEach(problem -> held.refused(problem.file().isEmpty() ? name : problem.file()));
-            problems.forEach(problem -> held.add(problem.severity(), () -> print(name, List.of(problem))));
+            problems.forEach(problem -> held.add(problem.severity(), problem.line(), () -> print(name, List.of(problem))));
         }, () -> print(name, problems));
     }
 

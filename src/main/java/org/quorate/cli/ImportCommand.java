@@ -100,7 +100,7 @@ final class ImportCommand implements Callable<Integer> {
         try {
             if (output.equals(DesignFiles.STANDARD) || !Files.exists(Path.of(output))) {
                 Imported cluster = imported(texts);
-                log.add(Severity.INFO, () -> files.tellRuntimeValues(cluster, Design.EMPTY));
+                log.add(Severity.INFO, 0, () -> files.tellRuntimeValues(cluster, Design.EMPTY));
                 design = timed(RecordedReplicas.withoutState(cluster.design()), texts);
                 files.write(output, DesignFiles.Named.fresh(output, design));
                 say(ImportSummary.created(design, output.equals(DesignFiles.STANDARD) ? "standard output" : output));
@@ -174,7 +174,7 @@ final class ImportCommand implements Callable<Integer> {
     private Merged merged(Design design, List<NamedText> texts) throws UnusableFileException {
         if (texts.stream().anyMatch(text -> Form.of(text.text()) != Form.SURVEY)) {
             Imported cluster = imported(texts);
-            log.add(Severity.INFO, () -> files.tellRuntimeValues(cluster, design));
+            log.add(Severity.INFO, 0, () -> files.tellRuntimeValues(cluster, design));
             return DriftImport.into(design, cluster);
         }
         log.printShortfall("import", streams.errorText());

@@ -12,6 +12,7 @@ import org.quorate.finding.Severity;
 import org.quorate.importing.draft.OmittedLines;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Holds back the messages about input files, so that the first line of output can say that the input was not read completely.
 final class InputLog {
@@ -21,22 +22,26 @@ final class InputLog {
     private final Set<String> partlyReadFiles = new HashSet<>();
     private int omittedLines;
 
-    private record Message(Severity severity, Runnable printing) {}
+    private record Message(Severity severity, int line, Runnable printing) {}
 
-    void add(Severity severity, Runnable printing) {
-        messages.add(new Message(severity, printing));
+    /// @param line 0 if the message has none
+    void add(Severity severity, int line, Runnable printing) {
+        messages.add(new Message(severity, line, printing));
     }
 
     /// Keeps only the errors and the first warning.
     ///
-    /// @return counts the removed warnings, or else the removed notices: `2 input notices`
+    /// @return counts the removed warnings with their lines, or else the removed notices: `2 input notices`
     Optional<String> shorten() {
         List<Message> warnings = messages.stream().filter(each -> each.severity() == Severity.WARNING).skip(1).toList();
         List<Message> notices = messages.stream().filter(each -> each.severity() == Severity.INFO).toList();
         messages.removeAll(Set.copyOf(warnings));
         messages.removeAll(Set.copyOf(notices));
         if (!warnings.isEmpty()) {
-            return Optional.of(Count.of(warnings.size(), "more warning"));
+            List<String> lines = warnings.stream().map(Message::line).filter(line -> line > 0).sorted().distinct().map(String::valueOf)
+                    .toList();
+            String where = lines.isEmpty() ? "" : " (%s %s)".formatted(Count.form(lines.size(), "line", "lines"), Ranges.all(lines));
+            return Optional.of(Count.of(warnings.size(), "more input warning") + where);
         }
         return notices.isEmpty() ? Optional.empty() : Optional.of(Count.of(notices.size(), "input notice"));
     }

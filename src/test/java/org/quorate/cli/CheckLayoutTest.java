@@ -97,7 +97,7 @@ class CheckLayoutTest {
         Answer brief = Answer.shown(Display.PLAIN, input, "check", "-", "--partly");
         assertThat(brief.out().lines().findFirst()).contains("Check incomplete: 0 errors, 0 warnings");
         assertThat((brief.out() + brief.err()).lines().skip(1).filter(line -> !line.isEmpty())).hasSize(3);
-        assertThat(brief.out()).contains("1 more warning");
+        assertThat(brief.out()).contains("1 more input warning (line 4)");
         Answer verbose = Answer.shown(Display.PLAIN, input, "check", "-", "--partly", "--verbose");
         assertThat(verbose.out() + verbose.err()).contains("./one", "./two", "comment", "ocf:shop:app");
     }

@@ -152,7 +152,7 @@ public final class ShellScript {
             skip(command, reason.get(), previous, conditional);
         } else if (!KnownCommands.isClusterTool(words)) {
             omit(command);
-            ledger.error(command.firstLine(), "Unknown command '%s'. If it does not change the cluster, remove the line or use --partly."
+            ledger.error(command.firstLine(), "Unknown command '%s'. If it does not change the cluster, remove the line."
                     .formatted(words.isEmpty() ? "" : words.getFirst().replaceFirst("(?s)[=\\s].*", "")));
         } else if (conditional) {
             reject(command, "The command runs only on a condition. Write it on its own line" + OR_USE_THE_CIB);
