@@ -115,6 +115,16 @@ class OneStateTest {
     }
 
     @Test
+    void theDetailsOfTheBannerSayWhatHappensNext() throws Exception {
+        open(UnaryOperator.identity());
+
+        window.fire("#found-details");
+
+        assertThat(window.labels("#found-entries .label")).contains("What happens next")
+                .anyMatch(text -> text.startsWith("Pacemaker fences node2"));
+    }
+
+    @Test
     void aLostQuorumIsLostEverywhereAndTheMissingFileCanBeAdded() throws Exception {
         open(cib -> cib.replace("have-quorum=\"1\"", "have-quorum='0'").replace("uname=\"node3\" in_ccm=\"true\" crmd=\"online\"",
                 "uname='node3' in_ccm='false' crmd='offline'"));

@@ -33,7 +33,7 @@ import org.quorate.text.Names;
 /// @param down    the guest nodes that do not start again after their fencing
 /// @param disconnected the remote nodes that are online now, and whose connection stops
 /// @param unpromoted the resources that run without a primary afterwards, although the configuration asks for one
-/// @param remarks the primaries that are lost, and the assumptions, in sentences
+/// @param remarks the primaries that are lost, the moves that happen twice, and the assumptions, in sentences
 public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> actions, List<String> stopped, List<String> blocked,
         List<String> waiting, Map<String, List<String>> lastStopped, List<String> down, List<String> disconnected,
         List<String> unpromoted, List<String> remarks) {
@@ -118,6 +118,11 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         add(remarks, "The promotion of %s assumes that the agent sets a score after the start.", actions.getOrDefault(Action.PROMOTE, List
                 .of()).stream()
                 .filter(name -> gainsNode(name, promotedByPlan, promotedAfter)).toList());
+        Map<String, Set<String>> startedByPlan = nodes(found, plan, Placed::starts);
+        List<String> detours = running.stream().filter(name -> !blocked.contains(name) && !waiting.contains(name))
+                .filter(name -> gainsNode(name, nodesAfter, startedByPlan)).toList();
+        add(remarks, "%s " + Count.form(detours.size(), "starts", "start") + " on another node first, which causes a second interruption.",
+                detours);
         if (found.fencing().stream().anyMatch(each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST)) {
             remarks.add("This assumes that the fencing succeeds. 'pcs stonith history' shows failed attempts.");
         } else if (!fenced.isEmpty()) {

@@ -119,6 +119,13 @@ class FoundStateTest {
     }
 
     @Test
+    void aServiceThatReturnsToItsRemoteNodeIsInterruptedTwice() throws Exception {
+        FoundCibs cib = FoundCibs.lostNode().withNode2Online().withDeviceForRemote().withFailed("stop", 0);
+
+        assertThat(cib.found().recovery().remarks()).contains("app starts on another node first, which causes a second interruption.");
+    }
+
+    @Test
     void theRecoveryStatesThatItAssumesFencing() throws Exception {
         FoundCibs cib = FoundCibs.read("lost-remote.xml").with("<cib ", "<cib execution-date='1799000900' ");
 

@@ -91,6 +91,8 @@ public final class FoundBar extends HBox {
             }
             entries.getChildren().add(lines);
         }
+        state.recovery().text().ifPresent(text -> entries.getChildren()
+                .add(new VBox(Labels.wrapped("What happens next", "strong"), Labels.wrapped(text))));
         ScrollPane scroll = new ScrollPane(entries);
         scroll.setId("found-entries");
         scroll.setFitToWidth(true);
