@@ -15,7 +15,7 @@ public final class CrmConfiguration {
 
     private static final Pattern DEFINITION = Pattern.compile("(?m)^(?:configure +)?"
             + "(?:(?:node|primitive|rsc_template|group|clone|ms|master|bundle|location|colocation|collocation|order|rsc_ticket"
-            + "|rsc_defaults|op_defaults|fencing_topology|acl_target|xml) +[^:=\\s]|property +[^:=\\s]+(?::|=| *\\\\$))");
+            + "|rsc_defaults|op_defaults|fencing_topology|acl_target|xml) +[^:={\\s]|property +[^:=\\s]+(?::|=| *\\\\$))");
 
     private CrmConfiguration() {
     }

@@ -135,7 +135,7 @@ public final class CibDraft {
     }
 
     public List<FileProblem> problems() {
-        return Stream.concat(lines.errors().stream(), problems.stream()).toList();
+        return Stream.of(lines.errors(), lines.warnings(), problems).flatMap(List::stream).toList();
     }
 
     /// Marks as unknown what the lines that were not applied may have changed.

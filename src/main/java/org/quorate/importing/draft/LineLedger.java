@@ -36,6 +36,7 @@ public final class LineLedger {
     private final NavigableMap<Integer, Set<ClusterPart>> untilSetup = new TreeMap<>();
     private final Map<SkipReason, BitSet> skipped = new EnumMap<>(SkipReason.class);
     private final List<FileProblem> errors = new ArrayList<>();
+    private final List<FileProblem> warnings = new ArrayList<>();
     private final Set<ClusterPart> affected = EnumSet.noneOf(ClusterPart.class);
 
     public void applied(int first, int last) {
@@ -57,6 +58,15 @@ public final class LineLedger {
     /// Reports an error for lines that [#omit] records.
     public void error(int line, String message) {
         errors.add(new FileProblem(Severity.ERROR, line, 0, message));
+    }
+
+    /// Names a line that is [#skipped] although its effect is not certain.
+    public void warning(int line, String message) {
+        warnings.add(new FileProblem(Severity.WARNING, line, 0, message));
+    }
+
+    List<FileProblem> warnings() {
+        return List.copyOf(warnings);
     }
 
     /// Rejects lines that an [#error] covers. If they cannot change the cluster, no part of it becomes unknown.

@@ -6,6 +6,7 @@ public enum SkipReason {
     COMMENT("comment"),
     COMMENTED_COMMAND("pcs or crm command that is commented out"),
     HARMLESS_COMMAND("command that does not change the cluster configuration"),
+    BEFORE_SETUP("unknown command before the cluster is set up"),
     FAILED_COMMAND("command that failed"),
     COMMAND_BESIDE_LISTING("command beside a listing, which is read instead"),
     SUPERSEDED("superseded by another listing in the text"),

@@ -10,8 +10,8 @@ import org.quorate.text.DataFile;
 
 /// The lists of commands in the resource `commands.txt`.
 public enum KnownCommands {
-    HARMLESS, WRITES_FILES, CHANGES_SHELL, EDITOR, TEST, PRINTS, CREATES, CHANGES_COROSYNC, OPENS_CRM, CRM_STATEMENT, CHANGES_THE_CLUSTER,
-    UNSUPPORTED, SUSPECT_WORD, SENTENCE_WORD;
+    HARMLESS, WRITES_FILES, CHANGES_SHELL, EDITOR, TEST, PRINTS, PRINTS_NO_LISTING, CREATES, CHANGES_COROSYNC, OPENS_CRM, CRM_STATEMENT,
+    CHANGES_THE_CLUSTER, UNSUPPORTED, SUSPECT_WORD, SENTENCE_WORD;
 
     /// The options of pcs and crm that take the next word as their value.
     private static final Set<String> OPTIONS_WITH_VALUE = Set.of("-f", "-u", "-p", "-c", "-D", "--output-format");

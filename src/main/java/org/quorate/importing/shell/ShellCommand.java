@@ -23,8 +23,13 @@ public record ShellCommand(int firstLine, int lastLine, List<String> words, Opti
         return SideEffects.outlastsSetup(words);
     }
 
+    /// Whether the command starts from an empty cluster. A single stage of `crm cluster init` does not.
     public boolean setsUpCluster() {
-        return words.getFirst().equals("pcs") && Collections.indexOfSubList(words, List.of("cluster", "setup")) > 0
+        if (words.getFirst().equals("crm")) {
+            return Collections.indexOfSubList(words, List.of("cluster", "init")) > 0
+                    && words.stream().noneMatch(word -> word.matches("(?:ssh|csync2|corosync|storage|sbd|ocfs2|vgfs|admin|qdevice)\\w*"));
+        }
+        return Collections.indexOfSubList(words, List.of("cluster", "setup")) > 0
                 && words.stream().noneMatch(word -> word.equals("-f") || word.startsWith("--corosync_conf"));
     }
 }

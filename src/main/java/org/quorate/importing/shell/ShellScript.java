@@ -39,6 +39,10 @@ public final class ShellScript {
     private final Map<String, Input> files = new HashMap<>();
     /// the files whose content the text shows as bare crmsh statements, which are applied where they are shown
     private final Set<String> shownFiles = new HashSet<>();
+    /// unknown commands that do not matter if a later command sets up the cluster
+    private final List<SimpleCommand> preparations = new ArrayList<>();
+    /// whether a command has set up the cluster, or has left something that the setup does not undo
+    private boolean isPastPreparation;
     private Optional<String> openedFile = Optional.empty();
     /// the call of crm that bare statements are typed into
     private List<String> crmSession = List.of("crm", "configure");
@@ -56,6 +60,7 @@ public final class ShellScript {
         for (int index = 0; index < script.lines.size();) {
             index = script.read(index);
         }
+        script.preparations.forEach(script::rejectUnknown);
         return List.copyOf(script.commands);
     }
 
@@ -124,7 +129,9 @@ public final class ShellScript {
             return false;
         }
         if (blockDepth == 0) {
-            ledger.error(command.firstLine(), "Loops, conditions and functions are not supported. Write out the commands" + OR_USE_THE_CIB);
+            ledger.error(command.firstLine(), CLOSES_BLOCK.matcher(keywords.getFirst()).matches()
+                    ? "This line closes a block whose start is missing. Add the start, or remove the line."
+                    : "Loops, conditions and functions are not supported. Write out the commands" + OR_USE_THE_CIB);
         }
         boolean listsValues = keywords.contains("for") || keywords.contains("select");
         omit(listsValues ? command : command.with(command.words().subList(keywords.size(), words.size())));
@@ -151,9 +158,11 @@ public final class ShellScript {
         } else if (reason.isPresent() && !savesCib(command) && !setsHostAddresses(words)) {
             skip(command, reason.get(), previous, conditional);
         } else if (!KnownCommands.isClusterTool(words)) {
-            omit(command);
-            ledger.error(command.firstLine(), "Unknown command '%s'. If it does not change the cluster, remove the line."
-                    .formatted(words.isEmpty() ? "" : words.getFirst().replaceFirst("(?s)[=\\s].*", "")));
+            if (isPastPreparation || SideEffects.outlastsSetup(command)) {
+                rejectUnknown(command);
+            } else {
+                preparations.add(command);
+            }
         } else if (conditional) {
             reject(command, "The command runs only on a condition. Write it on its own line" + OR_USE_THE_CIB);
         } else {
@@ -163,6 +172,27 @@ public final class ShellScript {
                 reject(command, "The command contains %s%s".formatted(unknown.getMessage(), OR_USE_THE_CIB));
             }
         }
+    }
+
+    private void rejectUnknown(SimpleCommand command) {
+        omit(command);
+        ledger.error(command.firstLine(),
+                "Unknown command '%s'. If it does not change the cluster, remove the line.".formatted(shownName(command)));
+    }
+
+    private void skipPreparations() {
+        for (SimpleCommand command : preparations) {
+            // it may have changed the files that it names, so a command that loads one is refused
+            command.outline().forEach(word -> files.remove(fileName(word)));
+            ledger.skipped(command.firstLine(), command.lastLine(), SkipReason.BEFORE_SETUP);
+            ledger.warning(command.firstLine(), ("Unknown command '%s' is skipped, because the cluster is set up later. "
+                    + "If it writes cluster settings to a file, import that file too.").formatted(shownName(command)));
+        }
+        preparations.clear();
+    }
+
+    private static String shownName(SimpleCommand command) {
+        return command.outline().isEmpty() ? "" : command.outline().getFirst().replaceFirst("(?s)[=\\s].*", "");
     }
 
     /// `pcs cluster cib > FILE` is the same as `pcs cluster cib FILE`.
@@ -265,7 +295,12 @@ public final class ShellScript {
             crmSession = words;
             ledger.applied(command.firstLine(), command.lastLine());
         } else {
-            commands.add(new ShellCommand(command.firstLine(), command.lastLine(), words, input));
+            ShellCommand added = new ShellCommand(command.firstLine(), command.lastLine(), words, input);
+            commands.add(added);
+            if (added.setsUpCluster()) {
+                skipPreparations();
+            }
+            isPastPreparation |= added.setsUpCluster() || added.outlastsSetup();
         }
     }
 

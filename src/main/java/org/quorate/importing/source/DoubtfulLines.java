@@ -85,6 +85,9 @@ final class DoubtfulLines {
         if (!isRead && ShellLines.mentionsChange(line)) {
             return Optional.of("The command in this line is skipped with the text around it. To apply it, put it on its own line.");
         }
+        if (!isRead && PrintedTexts.startsSubsection(line)) {
+            return Optional.of("This part of corosync.conf is skipped, because the section around it is missing. Import the whole file.");
+        }
         if (!isRead && DEFINITION.matcher(line).find()) {
             return Optional.of("This line looks like configuration, but is skipped with the text around it. Remove that text.");
         }

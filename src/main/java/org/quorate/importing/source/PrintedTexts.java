@@ -1,6 +1,7 @@
 package org.quorate.importing.source;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,9 +10,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.importing.Form;
+import org.quorate.importing.Omissions;
 import org.quorate.importing.ansible.HaClusterVariables;
 import org.quorate.importing.crmsh.CrmConfiguration;
 import org.quorate.importing.pcs.PcsConfig;
+import org.quorate.importing.shell.KnownCommands;
 import org.quorate.importing.shell.ShellLines;
 
 /// Cuts the text between commands into CIBs, corosync.conf, listings and prose.
@@ -61,6 +64,13 @@ final class PrintedTexts {
     private static final Pattern NO_PROSE = Pattern.compile("|[\\s#<{\\[].*|.*\\\\\\s*+");
     private static final Pattern SECTION = Pattern.compile(
             "\\s*+(?:totem|nodelist|quorum|logging|system|resources|service|uidgid|nozzle)\\s*+\\{");
+    private static final Pattern SUBSECTION = Pattern.compile(
+            "[-+]?\\s*+(?:node|interface|member|device|net|heuristics|logger_subsys)\\s*+\\{");
+    /// a line of corosync.conf, or of a diff of it
+    private static final Pattern FRAGMENT =
+            Pattern.compile("[-+]?\\s*+(?:[a-z][\\w.]*+:\\s*+\\S.*|\\w++\\s*+\\{|\\}|@@ .*)?\\s*+|\\s++#.*");
+    /// a heading of a guide, its underline, or a directive
+    private static final Pattern HEADING = Pattern.compile("\\p{Lu}[^={}:]*+|#.*|\\.\\. .*|\\*\\*.*|[=_~^-]{3,}+\\s*+");
     /// what corosync.conf has between its sections
     private static final Pattern TOP_LEVEL = Pattern.compile("\\s*+(?:#.*|[\\w.-]++:\\s*+\\S++\\s*+|[^{}]*+[{}].*)?");
 
@@ -79,13 +89,32 @@ final class PrintedTexts {
         if (HaClusterVariables.isDocument(String.join("\n", lines.subList(from, to)))) {
             return List.of(new Printed(Form.HA_CLUSTER, from, lines.subList(from, to), command));
         }
-        texts.divide(from, to);
+        boolean isIgnored = KnownCommands.PRINTS_NO_LISTING.has(ShellLines.outline(command));
+        int start = from;
+        while (start < to && (Prose.isPasswordDialogue(lines.get(start)) || (isIgnored && !lines.get(start).isBlank()))) {
+            start++;
+        }
+        texts.divide(start, to);
         return texts.found;
     }
 
     /// Whether a section of corosync.conf starts in the line.
     static boolean startsSection(String line) {
         return SECTION.matcher(line).lookingAt();
+    }
+
+    /// Whether a part of corosync.conf that belongs inside a section starts in the line.
+    static boolean startsSubsection(String line) {
+        return SUBSECTION.matcher(line).lookingAt();
+    }
+
+    /// The index after the lines of corosync.conf that follow the start of a subsection. Their braces need not be balanced.
+    static int endOfFragment(List<String> lines, int from) {
+        int end = from + 1;
+        while (end < lines.size() && FRAGMENT.matcher(lines.get(end)).matches() && !startsSection(lines.get(end))) {
+            end++;
+        }
+        return end;
     }
 
     /// The index after the brace that closes the section, or `to` if there is none.
@@ -191,7 +220,7 @@ final class PrintedTexts {
     ///
     /// @return whether there is one
     private boolean listing(int from, int to) {
-        List<String> listed = withoutProse(lines.subList(from, to));
+        List<String> listed = withoutProse(withoutFragments(lines.subList(from, to)));
         int first = 0;
         int end = listed.size();
         while (first < end && !isListed(listed.get(first))) {
@@ -213,15 +242,31 @@ final class PrintedTexts {
         return false;
     }
 
-    /// Blanks each paragraph that starts with a sentence, up to a line that is indented or starts a listing.
+    private static List<String> withoutFragments(List<String> text) {
+        List<String> rest = new ArrayList<>(text);
+        for (int index = 0; index < rest.size(); index++) {
+            if (startsSubsection(rest.get(index))) {
+                Collections.fill(rest.subList(index, endOfFragment(rest, index)), "");
+            }
+        }
+        return rest;
+    }
+
+    /// Blanks each paragraph that starts with a sentence, up to a line that is indented or starts a listing. Beside an indented listing,
+    /// a heading counts as a sentence.
     private static List<String> withoutProse(List<String> text) {
         List<String> listed = new ArrayList<>(text);
+        boolean isIndented = text.stream().noneMatch(line -> indent(line) == 0 && startsListing(line))
+                && text.stream().anyMatch(PrintedTexts::startsListing);
         boolean isProse = false;
         for (int index = 0; index < text.size(); index++) {
             String line = text.get(index);
             boolean startsParagraph = index == 0 || text.get(index - 1).isBlank();
             boolean mayBeProse = (isProse || startsParagraph) && !NO_PROSE.matcher(line).matches();
-            isProse = mayBeProse && (Prose.isSentence(line) || (isProse && !startsListing(line) && !ShellLines.isCrmStatement(line)));
+            boolean isHeading = isIndented && (isProse || startsParagraph) && HEADING.matcher(line).matches() && !Omissions.areIn(line)
+                    && !ShellLines.startsWithArgument(line);
+            isProse = isHeading
+                    || (mayBeProse && (Prose.isSentence(line) || (isProse && !startsListing(line) && !ShellLines.isCrmStatement(line))));
             if (isProse) {
                 listed.set(index, "");
             }

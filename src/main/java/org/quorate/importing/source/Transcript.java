@@ -172,8 +172,9 @@ final class Transcript {
 
     private int withoutPrompt(int index) {
         String line = lines.get(index);
-        if (PrintedTexts.startsSection(line)) {
-            int end = PrintedTexts.endOfSection(lines, index, nextBlock(index));
+        if (PrintedTexts.startsSection(line) || PrintedTexts.startsSubsection(line)) {
+            int end = PrintedTexts.startsSection(line) ? PrintedTexts.endOfSection(lines, index, nextBlock(index))
+                    : PrintedTexts.endOfFragment(lines.subList(0, nextBlock(index)), index);
             IntStream.range(index, end).forEach(this::text);
             return end;
         }
