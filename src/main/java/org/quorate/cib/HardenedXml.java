@@ -190,6 +190,8 @@ final class HardenedXml extends StreamReaderDelegate {
         }
         if (plain.contains("Scanner State 24")) {
             return "An element contains a document type declaration (DOCTYPE), which is not valid in a CIB";
+        } else if (plain.contains("must start and end within the same entity") || plain.contains("Premature end of file")) {
+            return XmlText.ENDS_EARLY;
         } else if (plain.contains("The length of entity")) {
             return "A name is longer than 1,000 characters";
         }

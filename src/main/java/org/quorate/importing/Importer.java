@@ -1,6 +1,7 @@
 package org.quorate.importing;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +119,7 @@ public final class Importer {
             if (corosync.isEmpty() && !listing.corosync().isEmpty()) {
                 CorosyncParts said = CorosyncImport.parts(name, listing.corosync(), keepSecrets);
                 if (form.orElseThrow() == Form.PCS || form.orElseThrow() == Form.PCS_COMMANDS && said.nodes().isEmpty()) {
-                    cib = Optional.of(withQuorum(cib.get(), said));
+                    cib = Optional.of(withQuorum(cib.get(), said, CorosyncConfReader.read(name, listing.corosync())));
                 } else {
                     corosync = Optional.of(said);
                 }
@@ -167,11 +168,17 @@ public final class Importer {
     }
 
     /// `pcs config` has the quorum options and the quorum device, and nothing else of corosync.conf. Commands without `cluster setup`
-    /// can also have totem options.
-    private static CibParts withQuorum(CibParts cib, CorosyncParts said) {
-        return new CibParts(cib.cluster().withCorosync(Corosync.DEFAULT.withQuorum(said.corosync().quorum())
-                .withTotem(said.corosync().totem())),
+    /// can also have totem options. Unlike in a whole file, an absent option is unknown, and does not have the default of Corosync.
+    private static CibParts withQuorum(CibParts cib, CorosyncParts said, CorosyncConf written) {
+        return new CibParts(cib.cluster().withCorosync(Corosync.DEFAULT.withQuorum(stated(said.corosync().quorum(), written, "quorum"))
+                .withTotem(stated(said.corosync().totem(), written, "totem"))),
                 Stream.<Element>concat(cib.elements().stream(), said.device().stream()).toList(), cib.problems());
+    }
+
+    private static Map<String, String> stated(Map<String, String> options, CorosyncConf written, String section) {
+        Map<String, String> stated = new LinkedHashMap<>(options);
+        stated.keySet().removeIf(key -> written.sections(section).stream().allMatch(each -> each.value(key).isEmpty()));
+        return stated;
     }
 
     /// How the cluster stands, if a CIB among its files says so: that CIB with its status, and the sections in which agents keep state.

@@ -59,7 +59,10 @@ final class Sections {
             draft.lines().applied(1, line(text, text.lastIndexOf('>')));
             rest.lines().findFirst().ifPresent(first -> draft.unread(line(text, text.length() - rest.length()), first));
         } catch (UnusableFileException malformed) {
-            malformed.problems().forEach(problem -> draft.tell(Severity.ERROR, problem.line(), problem.message()));
+            int last = line(text, text.stripTrailing().length());
+            boolean isUnclosed = names(text).stream().anyMatch(name -> !text.contains("</" + name) && !text.contains("<" + name + "/>"));
+            malformed.problems().forEach(problem -> draft.tell(Severity.ERROR, problem.line(),
+                    isUnclosed && problem.line() >= last ? XmlText.ENDS_EARLY : problem.message()));
             draft.lines().rejectedWithPrevious(1, (int) text.lines().count());
         }
         return draft;

@@ -30,12 +30,13 @@ class HostileCibTest {
     private static final String TOO_OLD = "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result.";
     private static final String DOCUMENT_TYPE = " A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities.";
     private static final String BEGINS = "; expected <cib> or <configuration>. Import the output of 'cibadmin --query'.";
-    private static final String UNFINISHED = " XML document structures must start and end within the same entity.";
+    private static final String UNFINISHED =
+            " The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'.";
 
     static Stream<Arguments> texts() {
         return Stream.of(
-                Arguments.of("a comment alone", "<!-- nothing -->", "Line 1, column 17: Premature end of file."),
-                Arguments.of("a declaration alone", "<?xml version=\"1.0\"?>", "Line 1, column 22: Premature end of file."),
+                Arguments.of("a comment alone", "<!-- nothing -->", "Line 1, column 17:" + UNFINISHED),
+                Arguments.of("a declaration alone", "<?xml version=\"1.0\"?>", "Line 1, column 22:" + UNFINISHED),
                 Arguments.of("a tag that ends in nothing", "<cib", "Line 1, column 5:" + UNFINISHED),
                 Arguments.of("an attribute that ends in nothing", "<cib a=\"", "Line 1, column 9:" + UNFINISHED),
                 Arguments.of("an end without a beginning",

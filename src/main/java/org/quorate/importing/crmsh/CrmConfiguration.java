@@ -1,5 +1,6 @@
 package org.quorate.importing.crmsh;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,6 +39,12 @@ public final class CrmConfiguration {
     public static CibDraft read(String text) {
         CibDraft draft = new CibDraft();
         CrmObjects objects = run(text, new Shadows(), draft);
+        List<Statement> statements = Statement.ofListing(text);
+        if (!statements.isEmpty() && statements.getLast().isCutOff()) {
+            // objects of any kind may follow the nodes, and the last object is incomplete
+            EnumSet.complementOf(EnumSet.of(ClusterPart.NODES, ClusterPart.PARAMETERS, ClusterPart.OPERATIONS)).forEach(draft::lacks);
+            ClusterPart.in(ObjectWords.SECTIONS.getOrDefault(statements.getLast().keyword(), "resources")).forEach(draft::lacks);
+        }
         if (objects.in("nodes").isEmpty()) {
             draft.lacks(ClusterPart.NODES);
         }
@@ -66,7 +73,7 @@ public final class CrmConfiguration {
         } else if (hasCommands(text)) {
             new CrmSession(log, shadows).runFile(Statement.split(text, 1));
         } else {
-            new Loading(shadows.live(), log, false).update(Statement.split(text, 1));
+            new Loading(shadows.live(), log, false).update(Statement.ofListing(text));
         }
         shadows.uncommitted().forEach((name, change) -> log.warn(change,
                 "This change of the shadow CIB %s never reaches the cluster, and is not imported. Add 'cib commit %s'.".formatted(name,

@@ -1,6 +1,7 @@
 package org.quorate.importing.crmsh;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.importing.draft.Part;
 import org.quorate.importing.draft.SkipReason;
+import org.quorate.importing.shell.ShellLines;
 
 /// One logical line in crmsh's syntax.
 ///
@@ -41,6 +43,22 @@ record Statement(String text, int firstLine, int lastLine, boolean isCutOff, Map
             }
         }
         return statements;
+    }
+
+    /// Splits a listing, in which web pages double the line breaks. Blank lines after a backslash end an object only before the next one.
+    static List<Statement> ofListing(String text) {
+        List<String> lines = new ArrayList<>(text.stripTrailing().lines().toList());
+        int previous = 0;
+        for (int i = 1; i < lines.size(); i++) {
+            String line = lines.get(i).strip();
+            if (!line.isEmpty()) {
+                if (lines.get(previous).stripTrailing().endsWith("\\") && !line.startsWith("#") && !ShellLines.isCrmStatement(line)) {
+                    Collections.fill(lines.subList(previous + 1, i), "\\");
+                }
+                previous = i;
+            }
+        }
+        return split(String.join("\n", lines), 1);
     }
 
     private static Map<String, Integer> optionLines(List<String> lines, int firstLine) {

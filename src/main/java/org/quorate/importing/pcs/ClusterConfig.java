@@ -106,6 +106,10 @@ public final class ClusterConfig {
     static Optional<String> quorum(Block section, BlockLedger ledger) {
         ClusterConfig config = new ClusterConfig(ledger);
         ledger.take(section);
+        if (child(section, "Device").isEmpty()) {
+            // pcs would print this option, so it must not be assumed for diskless SBD
+            config.conf.quorum(Map.of("auto_tie_breaker", "0"));
+        }
         config.conf.quorum(config.options(section, "Options"));
         child(section, "Device").ifPresent(device -> config.conf.device(child(device, "Model").map(Block::rest).orElse("net"),
                 config.options(device), config.options(device, "Model"), config.options(device, "Heuristics")));
