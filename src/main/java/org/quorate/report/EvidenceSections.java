@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,8 +21,6 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
-import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
@@ -158,7 +155,9 @@ final class EvidenceSections {
                                 ? " Devices joined by + must all succeed." : ""),
                 table.html("matrix")));
         all.missingFact().ifPresent(text -> section.add(Html.of("p", text)));
-        Stream.concat(review.granted().fencing().stream(), delays().stream()).forEach(text -> section.add(Html.of("p", text)));
+        review.granted().fencing().forEach(text -> section.add(Html.of("p", text)));
+        SplitSurvivor.ofPair(review).ifPresent(survivor -> section
+                .add(Html.of("p", "In a split, each of the two nodes tries to fence the other. " + survivor.sentence())));
         if (!more.isEmpty()) {
             long fenceable = more.stream().filter(row -> NodeFenceability.of(review.facts(), row.node()).canBeFenced()).count();
             section.add(Html.of("p", "Not shown: %s, of which %d can be fenced.".formatted(Count.of(more.size(), "more node"), fenceable))
@@ -196,19 +195,6 @@ final class EvidenceSections {
                     + (conditions.reasons().isEmpty() ? "" : "; " + conditions.text());
             case IMPOSSIBLE -> verdict.text();
         };
-    }
-
-    /// Who wins where two nodes would fence each other.
-    private Optional<String> delays() {
-        List<Node> nodes = review.facts().nodes().clusterNodes();
-        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.fresh().refusal().isPresent()) {
-            return Optional.empty();
-        }
-        Outcome split = review.fresh().next(review.fresh().running(),
-                List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
-        SplitSurvivor survivor = new SplitSurvivor(review.fresh().facts(), split);
-        return survivor.fenced().size() != 1 ? Optional.empty()
-                : Optional.of("In a split, each of the two nodes tries to fence the other. " + survivor.sentence());
     }
 
     /// What nodes of one row have in common: each may have a device that is named after it.

@@ -15,6 +15,7 @@ import org.quorate.export.svg.PlacePictures;
 import org.quorate.export.svg.SvgExporter;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.StartState;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -66,7 +67,7 @@ final class Figure {
         Room room = room(whole);
         Picture shown = room.scale(whole) < LEGIBLE ? Picture.of(review, room.scale(whole)) : whole;
         Html diagram = Html
-                .of("section", List.of(Html.of("h2", "Diagram"), figure(shown, room)), promoted(review),
+                .of("section", List.of(Html.of("h2", "Diagram"), notAsFound(review), figure(shown, room)), promoted(review),
                         shown.equals(whole) ? List.of() : virtualNodes(review),
                         review.leftElsewhere()
                                 .map(left -> Html.of("p",
@@ -76,6 +77,12 @@ final class Figure {
                         undrawn(review))
                 .styled(room.equals(ACROSS) ? "figure keep wide new alone" : "figure keep new");
         return Stream.concat(Stream.of(diagram), shown.equals(whole) ? Stream.empty() : places(review, room.scale(whole))).toList();
+    }
+
+    private static List<Html> notAsFound(Review review) {
+        return review.found().isEmpty() || StartState.of(review.facts()).isImported() ? List.of()
+                : List.of(Html.of("p", Html.of("b", "This is a simulated fresh start, not the cluster as found. "),
+                        "A resource without a node here may still be running: see %s.".formatted(FoundSection.DETAILS)));
     }
 
     private static Room room(Picture picture) {

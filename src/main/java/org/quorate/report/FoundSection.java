@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
@@ -27,7 +26,7 @@ import org.quorate.text.Ranges;
 /// Shows the cluster as it was found: the worst entries on page 1, and each node after the diagrams.
 final class FoundSection {
 
-    private static final String DETAILS = "Nodes and resources";
+    static final String DETAILS = "Nodes and resources";
     private static final int MOST_ON_FIRST_PAGE = 5;
     private static final int NAMED = 3;
 
@@ -77,16 +76,6 @@ final class FoundSection {
     /// Whether a node is a cluster node or a remote node. A guest node or a container goes down with its host.
     private boolean hasPower(String node) {
         return facts.nodes().find(node).filter(each -> each.kind() != Node.Kind.GUEST).isPresent();
-    }
-
-    /// Returns the first of the next steps, if the status calls for any.
-    List<String> steps() {
-        List<String> steps = new ArrayList<>(RecoverySteps.of(facts));
-        if (steps.isEmpty()) {
-            return found.entries().isEmpty() ? List.of() : List.of("Check whether the state above is intended.");
-        }
-        steps.set(0, "If this state persists: " + steps.getFirst());
-        return steps;
     }
 
     private List<String> subjects(Kind kind) {

@@ -10,6 +10,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Bundle;
 import org.quorate.model.Cluster;
 import org.quorate.model.Note;
 import org.quorate.rules.CheckResult;
@@ -67,8 +68,10 @@ final class FrontPage {
     private String facts() {
         String revision = review.design().info().revision();
         List<String> counts = new ArrayList<>();
+        int inBundles =
+                review.facts().topology().all(Bundle.class).filter(each -> each.child().isPresent()).mapToInt(Bundle::replicas).sum();
         for (Node.Kind kind : Node.Kind.values()) {
-            long number = review.facts().nodes().of(kind).count();
+            long number = review.facts().nodes().of(kind).count() + (kind == Node.Kind.GUEST ? inBundles : 0);
             if (number > 0) {
                 counts.add(Count.of(number, kind.term()));
             }

@@ -63,6 +63,7 @@ final class MatrixSection {
         List<String> idle = byIdleness.getOrDefault(true, List.of()).stream().flatMap(row -> names(row).stream()).toList();
         if (!idle.isEmpty()) {
             note.add("Not listed, because disabled or unable to start: %s. ".formatted(Wording.services(idle)));
+            note.add(review.found().isPresent() ? "This is about a fresh start: instances that already run may continue. " : "");
         }
         Promises promises = new Promises(review);
         note.add(promises.bystander() + promises.dependents() + " ");

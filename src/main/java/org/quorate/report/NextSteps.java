@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Trait;
 import org.quorate.model.RiskTasks;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.FindingEntry;
 import org.quorate.rules.FixForecast;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -31,8 +35,8 @@ final class NextSteps {
     /// @param further the steps that a short page 1 leaves to a later page
     record Sections(List<Html> first, List<Html> further) {}
 
-    /// @param recovery the steps for a cluster that was found in trouble
-    Sections sections(List<String> recovery) {
+    Sections sections() {
+        List<String> recovery = review.found().map(this::recovery).orElse(List.of());
         List<Html> steps = steps(recovery).stream().<Html>map(step -> Html.of("li", step)).toList();
         int shown = review.isForOwner() ? Math.max(1, recovery.size()) : steps.size();
         List<Html> rest = steps.subList(shown, steps.size());
@@ -41,6 +45,27 @@ final class NextSteps {
                 rest.isEmpty() ? "" : pointer));
         return new Sections(first,
                 rest.isEmpty() ? List.of() : List.of(Html.of("h2", FURTHER), Html.of("ol", rest).with("start", String.valueOf(shown + 1))));
+    }
+
+    /// Returns the steps that the status calls for. With errors, the state is not taken for intended: their fixes come first.
+    private List<String> recovery(Facts found) {
+        List<String> steps = new ArrayList<>(RecoverySteps.of(found));
+        review.result().findings().stream().filter(NextSteps::preventsEveryStart).findFirst()
+                .ifPresent(error -> steps.addFirst(remedy(error)));
+        boolean isUnexplained = steps.isEmpty() && !review.isRefused() && !FoundState.of(found).orElseThrow().entries().isEmpty();
+        return isUnexplained ? List.of("Check whether the state above is intended.") : steps;
+    }
+
+    private static boolean preventsEveryStart(Finding finding) {
+        return finding.has(Trait.NO_FENCE_DEVICE);
+    }
+
+    /// Also names the finding that causes the error. The review's entries keep the two apart if the fix of that finding is unsafe.
+    private String remedy(Finding error) {
+        String cause = Cause.of(review.checker(), review.design(), review.checker().check(review.design())).stream()
+                .filter(each -> each.consequences().stream().anyMatch(NextSteps::preventsEveryStart)).findFirst()
+                .map(each -> " Related (%s): %s".formatted(each.finding().rule(), each.finding().message())).orElse("");
+        return "%s Until then, no resource can start (%s).%s".formatted(Wording.remedy(error, review.rules()), error.rule(), cause);
     }
 
     private List<Object> steps(List<String> recovery) {

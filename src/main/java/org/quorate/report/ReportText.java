@@ -93,7 +93,7 @@ public final class ReportText {
         EvidenceSections foundations = new EvidenceSections(review, failures.gaps());
         FindingSections findings = new FindingSections(review);
         Optional<FoundSection> found = review.found().map(FoundSection::new);
-        NextSteps.Sections steps = new NextSteps(review, decisions.count()).sections(found.map(FoundSection::steps).orElse(List.of()));
+        NextSteps.Sections steps = new NextSteps(review, decisions.count()).sections();
         FirstPage.Parts first = FirstPage.of(List.of(List.of(front.head()), found.map(FoundSection::summary).orElse(List.of()),
                 List.of(front.verdict()), WorstRisks.of(review, results, external), steps.first()),
                 tables(review, results, decisions), review.isForOwner());

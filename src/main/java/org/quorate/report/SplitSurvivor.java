@@ -1,9 +1,13 @@
 package org.quorate.report;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
@@ -11,6 +15,17 @@ import org.quorate.text.Ranges;
 
 /// Describes the end of a split in which the partitions fence each other.
 record SplitSurvivor(Facts facts, Outcome split) {
+
+    /// Empty unless the cluster has two nodes that would fence each other.
+    static Optional<SplitSurvivor> ofPair(Review review) {
+        List<Node> nodes = review.facts().nodes().clusterNodes();
+        if (nodes.size() != 2 || !review.facts().votes().twoNode() || review.fresh().refusal().isPresent()) {
+            return Optional.empty();
+        }
+        Outcome split = review.fresh().next(review.fresh().running(),
+                List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
+        return Optional.of(new SplitSurvivor(review.fresh().facts(), split)).filter(survivor -> survivor.fenced().size() == 1);
+    }
 
     List<String> fenced() {
         return split.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).toList();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -19,46 +20,74 @@ import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
+import org.quorate.text.Names;
 
 /// Names the three worst risks for page 1: the findings that can cause an outage or a loss of data, in the order of `check`, and
-/// then the widest outages.
+/// then the widest outages. A long recovery leaves room only for the worst one.
 final class WorstRisks {
 
     private static final int SHOWN = 3;
-    private static final String NO_RISK = "Neither the findings nor the simulated failures show a risk of an outage or of data loss.";
+    private static final String NO_RISK =
+            "If fencing works, neither the findings nor the simulated failures show a risk of a lasting outage or of data loss.";
 
     private WorstRisks() {
     }
 
     static List<Html> of(Review review, FailureResults results, ExternalRisks external) {
+        boolean isRecoveryLong = review.found().filter(found -> RecoverySteps.of(found).size() > SHOWN).isPresent();
+        int shown = isRecoveryLong ? 1 : SHOWN;
         List<Html> risks = new ArrayList<>();
         List<FindingEntry> entries = review.entries().stream()
                 .filter(entry -> entry.findings().stream().anyMatch(finding -> isRisk(review, finding))).toList();
-        Groups.of(entries, WorstRisks::kind).stream().limit(SHOWN).forEach(alike -> risks.add(finding(alike)));
+        Groups.of(entries, WorstRisks::kind).stream().limit(shown).forEach(alike -> risks.add(finding(alike)));
 
         FailureWords words = new FailureWords(review, results);
         List<FailureResult> outages = results.all().stream().filter(each -> !each.isTolerated())
                 .filter(each -> results.category(each) != FailureResults.Category.MISSED).sorted(FailureResult.BY_IMPACT.reversed())
                 .toList();
         List<Finding> listed = entries.stream().flatMap(entry -> entry.findings().stream()).toList();
-        List<FailureResult> further = risks.size() == SHOWN ? List.of()
+        List<FailureResult> further = risks.size() == shown ? List.of()
                 : outages.stream().filter(outage -> !isExplained(review, outage, listed)).toList();
-        for (List<FailureResult> group : words.folded(further).stream().limit(SHOWN - risks.size()).toList()) {
+        for (List<FailureResult> group : words.folded(further).stream().limit(shown - risks.size()).toList()) {
             boolean isAccepted = group.stream().allMatch(each -> results.category(each) == FailureResults.Category.ACCEPTED);
             risks.add(Html.of("li", outage(words, group), isAccepted ? " This risk is accepted." : ""));
         }
-        external.all().stream().limit(SHOWN - risks.size())
+        external.all().stream().limit(shown - risks.size())
                 .forEach(risk -> risks.add(Html.of("li", Html.of("b", risk.what() + ": "), risk.stops() + ".")));
 
         Html heading = Html.of("h2", "Worst risks");
-        if (risks.isEmpty()) {
-            return results.all().isEmpty() ? List.of()
-                    : List.of(heading, Html.of("p", NO_RISK));
+        List<String> remarks = fencingRisks(review, listed);
+        if (risks.isEmpty() && remarks.isEmpty() && review.hasFailureNow()) {
+            remarks.add("The failure above is not resolved.");
         }
-        return List.of(Scope.DESIGN.mark(heading), Html.of("ol", risks));
+        if (risks.isEmpty() && !review.corrections().isEmpty()) {
+            remarks.add("Lesser risks are under %s.".formatted(FindingSections.FIXES));
+        }
+        if (risks.isEmpty() && remarks.isEmpty()) {
+            return results.all().isEmpty() ? List.of() : List.of(heading, Html.of("p", NO_RISK));
+        }
+        return risks.isEmpty() ? List.of(heading, Html.of("p", String.join(" ", remarks)))
+                : List.of(Scope.DESIGN.mark(heading),
+                        Html.of("div", Html.of("ol", risks), remarks.isEmpty() ? "" : Html.of("p", String.join(" ", remarks))));
+    }
+
+    /// A rule that lacks data reports no finding, but unknown is not safe.
+    private static List<String> fencingRisks(Review review, List<Finding> listed) {
+        List<String> sentences = new ArrayList<>();
+        List<String> unknown = Fenceability.of(review.facts()).nodes().stream().filter(each -> each.assurance() == Assurance.UNKNOWN)
+                .map(each -> each.node().name()).toList();
+        if (!unknown.isEmpty()) {
+            sentences.add("It is unknown whether %s can be fenced. If not, recovery hangs.".formatted(Names.listed(unknown, SHOWN)));
+        }
+        boolean isRaceListed = listed.stream().anyMatch(finding -> finding.has(Trait.FENCE_RACE));
+        if (!isRaceListed && SplitSurvivor.ofPair(review).filter(SplitSurvivor::isSimultaneous).isPresent()) {
+            sentences.add("In a split, both nodes may be fenced.");
+        }
+        return sentences;
     }
 
     /// A warning is no risk if the cluster has no service, if it concerns only disabled resources, or if its rule declares it harmless.

@@ -54,8 +54,43 @@ class OwnersPageTest {
     @Test
     void theGentlestRecoveryIsTheFirstStep() {
         assertThat(section(report(CASES + "recovery/banned-connection.xml"), "Next steps"))
-                .containsSubsequence("If this state persists: Run 'pcs resource clear edge'", "Simulated result", "Last resort",
-                        "Power off edge");
+                .containsSubsequence("Run 'pcs resource clear edge'", "Simulated result", "Last resort",
+                        "Power off cedar and edge");
+    }
+
+    @Test
+    void unknownFencingIsNoAllClear() {
+        String report = report(CASES + "review/unknown-targets.xml");
+        assertThat(section(report, "Fencing")).contains("both nodes may be fenced");
+        assertThat(section(report, "Worst risks")).contains("unknown whether ash and birch can be fenced", "both nodes may be fenced")
+                .doesNotContain("neither");
+    }
+
+    @Test
+    void aWarningOnALaterPageIsNoAllClear() throws IOException {
+        String monitor = "<operations><op id=\"fence-monitor-60s\" name=\"monitor\" interval=\"60s\" timeout=\"60s\"/></operations>";
+
+        assertThat(section(report(edited("review/unknown-targets.xml", monitor, "")), "Worst risks")).contains("Lesser risks are under");
+    }
+
+    @Test
+    void aClusterThatCanStartNothingGetsTheFixFirstAndItsDiagramIsExplained() {
+        String report = report(CASES + "review/ignored-fencing-property.xml");
+
+        assertThat(section(report, "Next steps")).startsWith("Next steps Configure fence devices or SBD.")
+                .contains("ignores the cluster property fencing-enabled").doesNotContain("intended");
+        assertThat(section(report, "Diagram")).contains("not the cluster as found", "may still be running");
+        assertThat(section(report, "Which service")).containsSubsequence("unable to start", "instances that already run may continue");
+    }
+
+    @Test
+    void theHeaderCountsTheGuestNodesOfBundles() throws IOException {
+        String bundle = """
+                <bundle id='web'><podman image='web' replicas='2'/><network control-port='3122'/>
+                <primitive id='httpd' class='ocf' provider='pacemaker' type='Dummy'/></bundle>
+                <bundle id='plain'><podman image='plain' replicas='3'/></bundle></resources>""";
+
+        assertThat(pageOne(report(edited("review/own-property.xml", "</resources>", bundle)))).contains("3 cluster nodes, 2 guest nodes");
     }
 
     @Test

@@ -26,7 +26,7 @@ class ReviewWorkTest {
         Design design = Designs.cluster().nodes(3).fenceEach().resource("web").property("no-quorum-policy", "ignore").design();
         NextSteps steps = new NextSteps(Review.of(design, "", Optional.empty(), checker), 0);
 
-        CountedWork work = CountedWork.of(() -> assertThat(steps.sections(List.of()).toString()).contains("quorate fix applies"));
+        CountedWork work = CountedWork.of(() -> assertThat(steps.sections().toString()).contains("quorate fix applies"));
 
         assertThat(work.schedulerRuns()).isZero();
     }

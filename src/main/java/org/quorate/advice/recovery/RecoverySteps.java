@@ -14,6 +14,7 @@ import org.quorate.model.Elements;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.found.RecoveryOutlook;
+import org.quorate.simulate.quorum.state.QuorumState;
 import org.quorate.simulate.schedule.FenceTarget;
 import org.quorate.simulate.whatif.fencing.PendingFencing;
 import org.quorate.text.Count;
@@ -69,16 +70,24 @@ public final class RecoverySteps {
         boolean needsHelp = trouble.lacksQuorum() || !trouble.names().isEmpty();
         List<Intervention> settings = needsHelp ? advise("", List.of(), possible.settings(trouble.names())) : List.of();
         if (settings.isEmpty() && trouble.unclean().isEmpty() && !found.recovery().fenced().isEmpty()) {
-            steps.add("Let Pacemaker fence %s, and check the result with '%s'.".formatted(Ranges.of(found.recovery().fenced()),
+            steps.add("Let Pacemaker fence %s, and check '%s'.".formatted(Ranges.of(found.recovery().fenced()),
                     commands.status()));
         }
-        List<Intervention> repairs =
-                needsHelp ? advise("", settings, Stream.concat(cleanUp.stream(), possible.returns().stream()).toList()) : List.of();
+        FoundState afterSettings = simulated(settings, List.of());
+        Stream<Intervention> earlyCleanUp = cleanUp.stream()
+                .filter(each -> needFencing(simulated(settings, List.of(each))).containsAll(needFencing(afterSettings)));
+        List<Intervention> returns = possible.returns();
+        List<Intervention> repairs = needsHelp ? advise("", settings, Stream.concat(earlyCleanUp, returns.stream()).toList()) : List.of();
         if (!trouble.unclean().isEmpty()) {
             advise("For a node that stays unclean: ", settings, possible.fenceDevices());
         }
-        addLastResort();
-        cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(instructions(List.of(unproven))));
+        addLastResort(nodes(afterSettings, each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST));
+        String condition = needFencing(found).isEmpty() ? "" : "Only when no node is unclean, because a cleanup can cancel fencing: ";
+        cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(condition + instructions(List.of(unproven))));
+        boolean lacksSpareVote = QuorumState.of(facts).kind() == QuorumState.Kind.NO_SPARE;
+        if (lacksSpareVote && !returns.isEmpty() && returns.stream().noneMatch(repairs::contains)) {
+            steps.add(instructions(returns) + " Until then, one more failure can stop the cluster.");
+        }
         if (!unpromoted(found).isEmpty()) {
             steps.add("Find out from the agent's log why %s has no primary. ".formatted(Ranges.of(unpromoted(found)))
                     + "Do not force a promotion before you know which instance has the newest data.");
@@ -157,24 +166,39 @@ public final class RecoverySteps {
     }
 
     /// A guest node goes down with its host, and a node that is only queued is fenced once the others are confirmed.
-    private void addLastResort() {
+    ///
+    /// @param fenceable the nodes that Pacemaker is expected to fence, although a real device can fail
+    private void addLastResort(List<String> fenceable) {
         Predicate<PendingFencing> isStuck = each -> !each.canSucceed() && !each.isQueued();
-        List<String> hosts = nodes(found, isStuck.and(each -> each.target().kind() != Node.Kind.GUEST));
+        List<String> hosts =
+                nodes(found, each -> fenceable.contains(each.node()) || (isStuck.test(each) && each.target().kind() != Node.Kind.GUEST));
         List<String> stuck = hosts.isEmpty() ? nodes(found, isStuck) : hosts;
         if (!found.hasQuorum()) {
             steps.add("Restore quorum before you power off a node or confirm its fencing. "
                     + "The other nodes may have quorum and run the services.");
         } else if (!stuck.isEmpty()) {
             if (steps.isEmpty()) {
-                steps.add("Find out what still runs on %s. No setting or repair that Quorate has simulated ends the unclean state."
-                        .formatted(Ranges.all(stuck)));
+                steps.add("Find out what still runs on %s. No setting or repair that Quorate has simulated ends the unclean state safely."
+                        .formatted(Ranges.all(nodes(found, isStuck.and(each -> stuck.contains(each.node()))))));
             }
-            String confirmation = " Only when a node is certainly off, run '%s'."
-                    .formatted(commands.confirmFencing(stuck.size() == 1 ? stuck.getFirst() : "NODE"));
+            if (!fenceable.isEmpty()) {
+                steps.add("If fencing %s fails, repair the fence device and run '%s'.".formatted(Ranges.of(fenceable),
+                        commands.fence(argument(fenceable))));
+            }
+            String confirmation = " Only when a node is certainly off, run '%s'.".formatted(commands.confirmFencing(argument(stuck)));
             steps.add("Last resort, for a node that stays unclean: %s %s manually.%s".formatted(
                     hosts.isEmpty() ? "Stop the VM or container of" : "Power off", Ranges.all(stuck),
                     facts.fencing().isEnabled() ? confirmation : ""));
         }
+    }
+
+    private static String argument(List<String> nodes) {
+        return nodes.size() == 1 ? nodes.getFirst() : "NODE";
+    }
+
+    /// Resources may still be active on these nodes. A cleanup deletes the failure for which Pacemaker would fence them.
+    private List<String> needFencing(FoundState state) {
+        return nodes(state, each -> each.canSucceed() || facts.fencing().isEnabled());
     }
 
     private static List<String> unpromoted(FoundState state) {

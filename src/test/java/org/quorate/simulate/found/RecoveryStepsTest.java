@@ -70,11 +70,11 @@ class RecoveryStepsTest {
     void aLeftoverBanIsClearedBeforeAHealthyNodeIsPoweredOff() throws Exception {
         List<String> steps = steps(banned());
 
-        assertThat(steps).hasSize(2);
+        assertThat(steps).hasSize(4);
         assertThat(steps.getFirst()).startsWith("Run 'pcs resource clear edge'")
                 .endsWith("edge needs no fencing. Pacemaker fences cedar.");
         assertThat(banned().found().recovery().text().orElseThrow()).contains("This assumes that the fencing succeeds.");
-        assertThat(steps.getLast()).startsWith("Last resort, for a node that stays unclean: Power off edge manually.");
+        assertThat(steps.get(2)).startsWith("Last resort, for a node that stays unclean: Power off cedar and edge manually.");
         assertThat(fenced(BANNED.toAbsolutePath())).containsExactlyInAnyOrder("cedar", "edge");
         assertThat(transition(obeyed(banned(), steps.getFirst()))).contains("Fence (reboot) cedar").containsPattern("Move +edge")
                 .doesNotContain("Fence (reboot) edge", "ledger");
@@ -134,12 +134,13 @@ class RecoveryStepsTest {
     }
 
     @Test
-    void aFailedStopIsCleanedUpBeforeItsNodeIsPoweredOff() throws Exception {
+    void aFailedStopIsCleanedUpOnlyAfterTheFencingThatTheCleanupWouldCancel() throws Exception {
         FoundCibs cib = FoundCibs.lostNode().withNode2Online().withFailed("stop", 0);
 
-        assertThat(steps(cib)).satisfiesExactly(
-                step -> assertThat(step).startsWith("Find out why app failed").contains("remote1 needs no fencing"),
-                step -> assertThat(step).startsWith("Last resort"));
+        for (FoundCibs variant : List.of(cib, cib.withDeviceForRemote())) {
+            assertThat(String.join(" ", steps(variant))).containsOnlyOnce("pcs resource cleanup")
+                    .containsSubsequence("pcs stonith confirm remote1", "Only when no node is unclean", "pcs resource cleanup");
+        }
         assertThat(fenced(obeyed(cib, ""))).containsExactly("remote1");
         FoundCibs cleaned = new FoundCibs(cib.text().replaceFirst("(?s)<lrm_resource id=\"app\".*?</lrm_resource>", ""));
         assertThat(fenced(obeyed(cleaned, ""))).isEmpty();
@@ -170,12 +171,22 @@ class RecoveryStepsTest {
                 "name=\"pcmk_host_list\" value=\"node1\"");
 
         assertThat(cib.found().fencing()).hasSize(2).noneMatch(each -> each.canSucceed());
-        assertThat(steps(cib).getLast()).contains("Power off node2 manually");
+        assertThat(steps(cib)).anyMatch(step -> step.contains("Power off node2 manually"));
     }
 
     @Test
-    void aRecoveryThatSucceedsIsLeftToPacemaker() throws Exception {
-        assertThat(steps(withoutBans())).containsExactly("Let Pacemaker fence cedar, and check the result with 'pcs status --full'.");
+    void aCleanupThatCancelsNoFencingHasNoCondition() throws Exception {
+        assertThat(steps(FoundCibs.lostNode().withNode2Online().withFailed("monitor", 10_000))).singleElement().asString()
+                .startsWith("Find out why app failed");
+    }
+
+    @Test
+    void aRecoveryIsLeftToPacemakerUnlessItsFencingFails() throws Exception {
+        assertThat(steps(withoutBans())).satisfiesExactly(
+                step -> assertThat(step).isEqualTo("Let Pacemaker fence cedar, and check 'pcs status --full'."),
+                step -> assertThat(step).contains("fails, repair the fence device", "pcs stonith fence cedar"),
+                step -> assertThat(step).startsWith("Last resort").contains("Power off cedar", "pcs stonith confirm cedar"),
+                step -> assertThat(step).startsWith("Bring cedar back").contains("one more failure"));
         assertThat(steps(FoundCibs.lostNode().withNode2Online())).isEmpty();
     }
 
