@@ -74,8 +74,10 @@ record Interventions(Facts facts, FoundState found, ClusterCommands commands) {
     /// Empty if nothing has failed.
     Optional<Intervention> cleanUp() {
         List<String> failed = found.failures().stream().map(FailedOperation::resource).distinct().toList();
+        boolean mayBeActive = found.failures().stream().anyMatch(each -> each.isCurrent() && each.operation().equals("stop"));
+        String repair = mayBeActive ? "repair the cause, make sure that each failed stop is complete" : "repair the cause";
         return failed.isEmpty() ? Optional.empty()
-                : Optional.of(new Intervention("Find out why %s failed, repair the cause, and run '" + commands.cleanUp() + "'.",
+                : Optional.of(new Intervention("Find out why %s failed, " + repair + ", and run '" + commands.cleanUp() + "'.",
                         Ranges.of(failed), UnaryOperator.identity(), status -> status.cleanedUp(found.failures())));
     }
 

@@ -196,9 +196,11 @@ public final class RecoverySteps {
         return nodes.size() == 1 ? nodes.getFirst() : "NODE";
     }
 
-    /// Resources may still be active on these nodes. A cleanup deletes the failure for which Pacemaker would fence them.
+    /// Resources may still be active on these nodes. A cleanup deletes the failure for which Pacemaker would fence them. On a live node
+    /// that cannot be fenced, the administrator can stop the resource instead, and Pacemaker probes it again.
     private List<String> needFencing(FoundState state) {
-        return nodes(state, each -> each.canSucceed() || facts.fencing().isEnabled());
+        return nodes(state, each -> each.canSucceed()
+                || (facts.fencing().isEnabled() && each.target().cause() != FenceTarget.Cause.OPERATION));
     }
 
     private static List<String> unpromoted(FoundState state) {

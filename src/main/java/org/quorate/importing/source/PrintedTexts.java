@@ -91,8 +91,11 @@ final class PrintedTexts {
         }
         boolean isIgnored = KnownCommands.PRINTS_NO_LISTING.has(ShellLines.outline(command));
         int start = from;
-        while (start < to && (Prose.isPasswordDialogue(lines.get(start)) || (isIgnored && !lines.get(start).isBlank()))) {
+        while (isIgnored && start < to && !lines.get(start).isBlank()) {
             start++;
+        }
+        for (int line = start; line < to && (lines.get(line).isBlank() || Prose.isPasswordDialogue(lines.get(line))); line++) {
+            start = lines.get(line).isBlank() ? start : line + 1;
         }
         texts.divide(start, to);
         return texts.found;

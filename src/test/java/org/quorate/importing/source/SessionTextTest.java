@@ -59,6 +59,11 @@ class SessionTextTest {
     }
 
     @Test
+    void aPasswordPromptBetweenBlankLinesIsSkipped() {
+        assertSameDesign("ann@oak:~$ sudo crm configure show\n\n[sudo] password for ann:\n\n" + CRM_LISTING, CRM_LISTING);
+    }
+
+    @Test
     void aClosingBraceAloneIsNoLoop() {
         assertThat(imported(CREATE + "}\n").err()).contains(":2: This line closes a block").doesNotContain("Loops");
     }

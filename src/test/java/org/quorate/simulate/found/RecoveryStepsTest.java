@@ -134,13 +134,14 @@ class RecoveryStepsTest {
     }
 
     @Test
-    void aFailedStopIsCleanedUpOnlyAfterTheFencingThatTheCleanupWouldCancel() throws Exception {
+    void aFailedStopIsCleanedUpFirstOnlyIfItsNodeCannotBeFenced() throws Exception {
         FoundCibs cib = FoundCibs.lostNode().withNode2Online().withFailed("stop", 0);
 
-        for (FoundCibs variant : List.of(cib, cib.withDeviceForRemote())) {
-            assertThat(String.join(" ", steps(variant))).containsOnlyOnce("pcs resource cleanup")
-                    .containsSubsequence("pcs stonith confirm remote1", "Only when no node is unclean", "pcs resource cleanup");
-        }
+        assertThat(String.join(" ", steps(cib.withDeviceForRemote()))).containsOnlyOnce("pcs resource cleanup")
+                .containsSubsequence("pcs stonith confirm remote1", "Only when no node is unclean", "pcs resource cleanup");
+        assertThat(steps(cib)).as("without a fence device").satisfiesExactly(
+                step -> assertThat(step).containsSubsequence("failed stop is complete", "pcs resource cleanup", "remote1 needs no fencing"),
+                step -> assertThat(step).startsWith("Last resort"));
         assertThat(fenced(obeyed(cib, ""))).containsExactly("remote1");
         FoundCibs cleaned = new FoundCibs(cib.text().replaceFirst("(?s)<lrm_resource id=\"app\".*?</lrm_resource>", ""));
         assertThat(fenced(obeyed(cleaned, ""))).isEmpty();
