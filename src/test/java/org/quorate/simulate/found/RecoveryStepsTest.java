@@ -211,9 +211,10 @@ class RecoveryStepsTest {
     void eachNodeThatACommandIsSaidToSpareIsSpared() throws IOException {
         String corpus = System.getProperty("quorate.corpus");
         assumeTrue(corpus != null, "no folder of CIBs is given with -Dquorate.corpus");
-        List<Path> files;
+        // A sample of the corpus may have no such recovery.
+        List<Path> files = new ArrayList<>(List.of(BANNED.toAbsolutePath()));
         try (Stream<Path> all = Files.walk(Path.of(corpus))) {
-            files = all.filter(file -> file.toString().endsWith(".xml") && file.getParent().endsWith("scheduler/xml")).sorted().toList();
+            all.filter(file -> file.toString().endsWith(".xml") && file.getParent().endsWith("scheduler/xml")).sorted().forEach(files::add);
         }
         int confirmed = 0;
         for (Path file : files) {
