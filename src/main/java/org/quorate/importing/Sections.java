@@ -49,7 +49,8 @@ final class Sections {
                 List<ClusterPart> parts = ClusterPart.in(section.name());
                 if (parts.isEmpty() || !draft.unknown().containsAll(parts)) {
                     draft.tell(Severity.ERROR, line(text, text.lastIndexOf("<" + section.name())),
-                            "<%s> %s. Remove it.".formatted(section.name(), parts.isEmpty() ? "is not a CIB section" : "appears twice"));
+                            "<%s> %s.".formatted(section.name(), parts.isEmpty() ? "is not a CIB section. Put it inside its section"
+                                    : "appears twice. Join the two, or remove one"));
                 } else {
                     parts.forEach(draft::says);
                     section.children().forEach(child -> draft.section(section.name()).add(Part.of(child)));

@@ -17,7 +17,9 @@ public final class ShellLines {
             "(?m)(?:^(?![ \\t]*#)|(?<=[;&|] )|(?<=\\bdo )|(?<=\\bthen ))"
                     + "[ \\t]*+(?:sudo +(?:-\\w+ +){0,3})?(?:/usr/s?bin/)?((?:pcs|crm)\\b.*)");
 
-    private static final Pattern MENTION = Pattern.compile("(?i)(?<![\\w./-])(?:pcs|crm)(?= \\S++ \\S++ \\S)");
+    /// In `the pcs config command`, the sentence continues where a subcommand would be.
+    private static final Pattern MENTION =
+            Pattern.compile("(?i)(?<![\\w./-])(?:pcs|crm)(?= \\S++ (?!(?:commands?|output|shows)\\b)\\S++ \\S)");
     private static final Pattern ARGUMENTS =
             Pattern.compile("\\s*+(?:(?:op|meta|params|rule) |--?\\w|[\\w.#-]++=|\\+?(?:INFINITY|\\d++|\\\\)\\s*+$)");
     private static final int MAX_MENTIONS = 8;

@@ -176,8 +176,9 @@ public final class ShellScript {
 
     private void rejectUnknown(SimpleCommand command) {
         omit(command);
-        ledger.error(command.firstLine(),
-                "Unknown command '%s'. If it does not change the cluster, remove the line.".formatted(shownName(command)));
+        ledger.error(command.firstLine(), ShellLines.mentionsChange(String.join(" ", command.outline()))
+                ? "Other text precedes the pcs or crm command in this line. Remove that text, and keep the command."
+                : "Unknown command%s. If it does not change the cluster, remove the line.".formatted(shownName(command)));
     }
 
     private void skipPreparations() {
@@ -185,14 +186,16 @@ public final class ShellScript {
             // it may have changed the files that it names, so a command that loads one is refused
             command.outline().forEach(word -> files.remove(fileName(word)));
             ledger.skipped(command.firstLine(), command.lastLine(), SkipReason.BEFORE_SETUP);
-            ledger.warning(command.firstLine(), ("Unknown command '%s' is skipped, because the cluster is set up later. "
+            ledger.warning(command.firstLine(), ("Unknown command%s is skipped, because the cluster is set up later. "
                     + "If it writes cluster settings to a file, import that file too.").formatted(shownName(command)));
         }
         preparations.clear();
     }
 
-    private static String shownName(SimpleCommand command) {
-        return command.outline().isEmpty() ? "" : command.outline().getFirst().replaceFirst("(?s)[=\\s].*", "");
+    /// @return nothing if the line does not have the name as it was parsed
+    private String shownName(SimpleCommand command) {
+        String name = command.outline().isEmpty() ? "" : command.outline().getFirst().replaceFirst("(?s)[=\\s].*", "");
+        return lines.get(command.firstLine() - 1).contains(name) ? " '" + name + "'" : "";
     }
 
     /// `pcs cluster cib > FILE` is the same as `pcs cluster cib FILE`.

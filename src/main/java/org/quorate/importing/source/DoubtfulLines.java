@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.quorate.cib.CibSections;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.importing.Form;
@@ -25,6 +26,10 @@ final class DoubtfulLines {
     private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(?:(?:totem|nodelist|quorum) ?\\{|Resource: \\S++ \\(class="
             + "|primitive \\S++ (?:@|\\w++:\\w|\\S++ (?:params|op|meta|\\\\))|(?:location|colocation|order) \\S++ (?:\\S++ )?[\\w-]++: "
             + "|(?:property|rsc_defaults|op_defaults) (?:\\S++ )?[\\w-]++=|node \\d++: )");
+    /// The start of a section or an object of a CIB. A placeholder such as `<group id>` is neither.
+    private static final Pattern CIB_ELEMENT = Pattern.compile("^\\s*+<(?:" + String.join("|", CibSections.all()) + ")>"
+            + "|<(?:primitive|group|clone|master|bundle|template|rsc_\\w++|resource_\\w++|op|nvpair|\\w+_attributes|cluster_property_set"
+            + "|node|fencing-level|rule|expression|tag|alert|acl_\\w++)(?:\\s++[\\w-]++=|\\s*+$)");
 
     /// A line whose first word is a name or an argument, and not a label
     private static final Pattern UNLABELLED = Pattern.compile("\\s*+[a-zA-Z][\\w.-]*+(?: [^(]*+)?");
@@ -60,14 +65,45 @@ final class DoubtfulLines {
                 doubts.add(new FileProblem(severity, entry.from() + 1, 0, "This command failed, and the text has no other configuration. "
                         + "To check the command, remove the output below it."));
             }
-            for (int index = entry.from(); index < entry.to(); index++) {
-                int line = index + 1;
-                doubt(lines, index, entry, previous, read.get(index))
-                        .ifPresent(message -> doubts.add(new FileProblem(severity, line, 0, message)));
-            }
+            doubts.addAll(skipped(lines, entry, previous, read, severity));
             previous = entry;
         }
         return doubts;
+    }
+
+    /// A piece of XML and a paragraph beside a block each get one warning, in their first line that is not clearly prose.
+    private static List<FileProblem> skipped(List<String> lines, Entry entry, Entry previous, BitSet read, Severity severity) {
+        List<FileProblem> doubts = new ArrayList<>();
+        boolean isText = entry.kind() == Kind.TEXT || entry.kind() == Kind.OUTPUT;
+        boolean isBesideBlock = !read.get(entry.from(), entry.to()).isEmpty()
+                || (entry.kind() == Kind.TEXT && previous.kind() == Kind.CONFIGURING);
+        boolean isInXml = false;
+        // whether the paragraph has a warning already, or is prose
+        boolean isExplained = false;
+        for (int index = entry.from(); index < entry.to(); index++) {
+            String line = lines.get(index);
+            boolean isSkipped = isText && !read.get(index) && !line.isBlank();
+            boolean isReply = index == entry.from() && previous.kind() == Kind.CONFIGURING && Prose.isMessage(line);
+            Optional<String> doubt = doubt(lines, index, entry, previous, read.get(index));
+            if (isSkipped && !isInXml && CIB_ELEMENT.matcher(line).find()) {
+                isInXml = true;
+                doubt = Optional.of("This piece of a CIB is skipped. Put it into one <configuration> with the rest, "
+                        + "inside its section, such as <resources> or <constraints>.");
+            } else if (doubt.isEmpty() && isSkipped && isBesideBlock && !isExplained && !isReply && !isProse(line)) {
+                doubt = Optional.of("This paragraph is skipped. If it is configuration, join it to the text that it belongs to.");
+            }
+            isInXml &= isSkipped && line.matches("\\s.*|.*[<>].*");
+            isExplained = isSkipped && (isExplained || doubt.isPresent() || Prose.isSentence(line) || isReply);
+            if (doubt.isPresent()) {
+                doubts.add(new FileProblem(severity, index + 1, 0, doubt.get()));
+            }
+        }
+        return doubts;
+    }
+
+    private static boolean isProse(String line) {
+        return Prose.isSentence(line) || Prose.isTitle(line) || Prose.isPasswordDialogue(line) || TOOL_MESSAGE.matcher(line).lookingAt()
+                || line.matches("\\s*+(?:```|~~~).*");
     }
 
     private static Optional<String> doubt(List<String> lines, int index, Entry entry, Entry previous, boolean isRead) {

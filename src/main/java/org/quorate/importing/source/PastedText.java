@@ -116,12 +116,17 @@ final class PastedText {
         List<Printed> latest = withoutSuperseded(printed);
         List<Printed> configurations =
                 latest.stream().filter(each -> each.form().isConfiguration() && each.form() != Form.PCS_STATUS).toList();
+        boolean hasRicherForm = configurations.stream().anyMatch(each -> each.form() != Form.SECTIONS);
         boolean usesCommands = commandsShowMore(configurations);
         Set<Printed> kept = Set.copyOf(latest);
         List<String> sections = latest.stream().flatMap(Printed::sections).toList();
         boolean isOneFileInPieces = latest.stream().filter(each -> each.form() == Form.COROSYNC).count() > 1
                 && Set.copyOf(sections).size() == sections.size() && sections.size() > 1;
         for (Printed each : printed) {
+            if (each.form() == Form.SECTIONS && (usesCommands || hasRicherForm || !kept.contains(each))) {
+                // DoubtfulLines names the XML that is not read
+                continue;
+            }
             IntStream.range(0, each.lines().size()).filter(i -> !each.lines().get(i).isBlank()).forEach(i -> read.set(each.from() + i));
             if (kept.contains(each) && (!usesCommands || each.form() == Form.COROSYNC && !isExcerptOrOutdated(each))) {
                 use(each, each.form().isListing() || (each.form() == Form.COROSYNC && isOneFileInPieces));

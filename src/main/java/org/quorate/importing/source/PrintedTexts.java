@@ -58,8 +58,8 @@ final class PrintedTexts {
     private static final Pattern PROPERTIES = Pattern.compile("\\s*+(?:Cluster Properties:|property )");
     private static final Pattern NODE = Pattern.compile("node ");
     private static final Pattern RESOURCE = Pattern.compile("\\s*+(?:Resource: \\S+ \\(class=|<?primitive )");
-    /// a line of a letter; a heading of pcs is none
-    private static final Pattern PROSE = Pattern.compile("(?!\\w+:$|No |Target|Quorum:)\\p{Lu}[^={}]*|-- ?");
+    /// a comment or a statement, whose keyword may be misspelt
+    private static final Pattern CRM_LINE = Pattern.compile("#.*|[a-z_-]++(?: .*)?");
     /// an empty, indented or continued line, a comment, XML or JSON
     private static final Pattern NO_PROSE = Pattern.compile("|[\\s#<{\\[].*|.*\\\\\\s*+");
     private static final Pattern SECTION = Pattern.compile(
@@ -72,7 +72,7 @@ final class PrintedTexts {
     /// a heading of a guide, its underline, or a directive
     private static final Pattern HEADING = Pattern.compile("\\p{Lu}[^={}:]*+|#.*|\\.\\. .*|\\*\\*.*|[=_~^-]{3,}+\\s*+");
     /// what corosync.conf has between its sections
-    private static final Pattern TOP_LEVEL = Pattern.compile("\\s*+(?:#.*|[\\w.-]++:\\s*+\\S++\\s*+|[^{}]*+[{}].*)?");
+    private static final Pattern TOP_LEVEL = Pattern.compile("\\s*+(?:#.*|[\\w.-]++:(?!//)\\s*+\\S++\\s*+|[^{}]*+[{}].*)?");
 
     private final List<String> lines;
     private final String command;
@@ -181,7 +181,8 @@ final class PrintedTexts {
                 block.addAll(lines.subList(line, end));
                 isProse = false;
             } else {
-                isProse |= !text.isBlank() && !text.matches("\\s*+#.*|.*[{}].*") && isProse(text);
+                isProse |= !TOP_LEVEL.matcher(text).matches()
+                        || (!text.matches("\\s*+#.*|.*[{}].*") && (Prose.isSentence(text) || Prose.isLetterLine(text)));
                 block.add(isProse ? "" : text);
                 end = isProse ? end : line + 1;
             }
@@ -192,11 +193,6 @@ final class PrintedTexts {
 
     private static boolean startsListing(String line) {
         return XML.matcher(line).lookingAt() || (Form.of(line.strip()).isListing() && !Prose.isSentence(line));
-    }
-
-    private static boolean isProse(String line) {
-        return Prose.isSentence(line) || line.matches("\\p{L}++(?: \\p{L}++){2,}+:?\\s*+")
-                || (PROSE.matcher(line).matches() && Form.of(line) == Form.UNKNOWN);
     }
 
     /// The name of the element that starts in a line, or after the XML declaration in that line.
@@ -239,10 +235,45 @@ final class PrintedTexts {
         List<String> block = unindented(listed.subList(first, end));
         Form form = Form.of(String.join("\n", block));
         if (form.isListing() && form != Form.PCS_COMMANDS) {
-            found.add(new Printed(form, from + first, block, command));
+            boolean hasParagraphs = form == Form.PCS || form == Form.CRMSH;
+            found.add(new Printed(form, from + first, hasParagraphs ? withoutForeignText(block, form) : block, command));
             return true;
         }
         return false;
+    }
+
+    /// Blanks each paragraph up to the first line that the reader understands, unless it continues the listing above it.
+    private static List<String> withoutForeignText(List<String> block, Form form) {
+        List<String> own = new ArrayList<>(block);
+        boolean isForeign = false;
+        String above = "";
+        for (int index = 0; index < block.size(); index++) {
+            String line = block.get(index);
+            if (line.isBlank()) {
+                continue;
+            }
+            boolean isNested = indent(line) > 0 || above.stripTrailing().endsWith("\\") || hasChildren(block, index);
+            boolean startsParagraph = index == 0 || block.get(index - 1).isBlank();
+            isForeign = (isForeign || (startsParagraph && !isNested)) && !isUnderstood(line.strip(), form);
+            own.set(index, isForeign ? "" : line);
+            above = line;
+        }
+        return own;
+    }
+
+    /// Whether an indented line follows. After a label such as `Operations:`, blank lines may precede it.
+    private static boolean hasChildren(List<String> block, int index) {
+        boolean isLabel = block.get(index).matches("\\w++:\\s*+");
+        return block.subList(index + 1, block.size()).stream().dropWhile(line -> isLabel && line.isBlank()).limit(1)
+                .anyMatch(line -> !line.isBlank() && indent(line) > 0);
+    }
+
+    private static boolean isUnderstood(String line, Form form) {
+        if (Omissions.areIn(line) || ShellLines.startsWithArgument(line) || Form.of(line) == form) {
+            return true;
+        }
+        return form == Form.PCS ? PcsConfig.read(line).lines().errors().isEmpty()
+                : CRM_LINE.matcher(line).matches() || ShellLines.isCrmStatement(line.toLowerCase(Locale.ROOT));
     }
 
     private static List<String> withoutFragments(List<String> text) {
@@ -292,7 +323,7 @@ final class PrintedTexts {
 
     /// crmsh ignores the case of its keywords.
     private static boolean isListed(String line) {
-        boolean mayBeProse = PROSE.matcher(line).matches() && !CrmConfiguration.is(line.toLowerCase(Locale.ROOT));
+        boolean mayBeProse = Prose.isLetterLine(line) && !CrmConfiguration.is(line.toLowerCase(Locale.ROOT));
         return !line.isBlank() && !(mayBeProse && Form.of(line) == Form.UNKNOWN);
     }
 }

@@ -422,9 +422,13 @@ final class Report {
 
     /// Two CIBs of one number with another configuration: the cluster is split, or somebody edited a file.
     private void compareNodes(Candidate used) {
-        List<String> different =
-                cibs.stream().filter(cib -> !configuration(cib).equals(configuration(used))).map(Candidate::node).distinct()
-                        .sorted().toList();
+        List<Candidate> others = cibs.stream().filter(cib -> !configuration(cib).equals(configuration(used))).toList();
+        for (NamedText file : others.stream().filter(cib -> cib.node().isEmpty()).map(Candidate::file).toList()) {
+            int line = 1 + (int) file.text().lines().takeWhile(String::isBlank).count();
+            told.add(new FileProblem(Severity.WARNING, line, 0, "This CIB is skipped, because another one has the same epoch but a "
+                    + "different configuration. Import only the one that you want to check.", file.name()));
+        }
+        List<String> different = others.stream().map(Candidate::node).filter(node -> !node.isEmpty()).distinct().sorted().toList();
         if (!different.isEmpty()) {
             told.add(note(Severity.WARNING,
                     "The CIB of %s has the same epoch but a different configuration: the cluster is split, or a file was edited. "

@@ -49,9 +49,10 @@ final class Transcript {
     private static final Pattern SHELL_LANGUAGE = Pattern.compile("(?i)|bash|sh|shell|console|terminal|shell-session|azurecli.*");
     /// what `script` writes around a session, and supportconfig before each output
     private static final Pattern FRAME = Pattern.compile("Script (?:started|done) .*|#==\\[ .* \\]=+#");
-    /// A command starts with a name in lower case, a path, an assignment or shell syntax. `key: value` and `key = value` do not.
+    /// A command starts with a name in lower case, a path, an assignment or shell syntax. `key: value`, `key = value` and
+    /// `name (class:agent)` do not.
     private static final Pattern COMMAND_SHAPE = Pattern.compile("\\s*+(?:[A-Za-z_]\\w*+\\+?=|\\w++\\(\\)|[$\"'({}]|\\[\\[? |[.:] "
-            + "|(?:[a-z_]|\\.{0,2}/|~/)[\\w./+-]*+(?![:,=]| +[={:](?: |$))).*");
+            + "|(?:[a-z_]|\\.{0,2}/|~/)[\\w./+-]*+(?![:,=]| +[={:](?: |$)|\\s++\\(\\w++:)).*");
     private static final Pattern ERROR = Pattern.compile("(?i)\\s*error:.*|-?bash: .*(?:command not found|syntax error.*)");
     private static final Pattern DONE_ANYWAY =
             Pattern.compile("Do you still want to commit.* y(?:es)?\\s*|Error: .* is not running on any node");
