@@ -163,7 +163,7 @@ class OneStateTest {
 
         assertUncleanRemote();
         assertThat(window.labels("#consequences .label")).contains("node2 is unclean and waits for fencing.",
-                "Quorate: 2 of 3 votes, none spare, assuming default settings.", "Pending recovery", "Recovery steps", "app is blocked.")
+                "Has quorum: 2 of 3 votes, none spare, assuming default settings.", "Pending recovery", "Recovery steps", "app is blocked.")
                 .doesNotContain("No node waits for fencing");
         assertThat(window.lookup("#status-mode-3").queryLabeled().getText()).isEqualTo("1 of 2 unclean nodes cannot be fenced");
 

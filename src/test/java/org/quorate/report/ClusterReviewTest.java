@@ -50,7 +50,7 @@ class ClusterReviewTest {
     void eachSectionNamesItsStateAndUsesNoOther() {
         assertThat(section(OF_LOST_NODE, "Nodes and resources As found")).contains("2 of 3 votes",
                 "remote1 [error]unclean, cannot be fenced app");
-        assertThat(section(OF_LOST_NODE, "Quorum All nodes up")).contains("Quorate: 3 of 3 votes", "assuming default settings");
+        assertThat(section(OF_LOST_NODE, "Quorum All nodes up")).contains("Has quorum: 3 of 3 votes", "assuming default settings");
         assertThat(section(OF_LOST_NODE, "Outages in the current design All nodes up")).doesNotContain("cannot run on any node");
         String afterPageOne = OF_LOST_NODE.substring(OF_LOST_NODE.indexOf("##Diagram") + 2, OF_LOST_NODE.indexOf("##Signatures"));
         assertThat(afterPageOne.split("##", -1))

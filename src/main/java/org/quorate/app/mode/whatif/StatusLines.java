@@ -52,7 +52,7 @@ final class StatusLines {
     }
 
     private Line votes(QuorumState quorum) {
-        return line((quorum.isQuorate() ? "Quorate: " : "Quorum lost: ") + quorum.brief(), "mdi2s-scale-balance", Mark.of(quorum).style() + "-icon");
+        return line((quorum.isQuorate() ? "Has quorum: " : "Quorum lost: ") + quorum.brief(), "mdi2s-scale-balance", Mark.of(quorum).style() + "-icon");
     }
 
     private Line pending(List<PendingFencing> fencing) {
@@ -67,7 +67,7 @@ final class StatusLines {
     private Line votes(Votes votes, VoteState state, String assumed) {
         Optional<PartitionVotes> best = Tally.best(state).map(Tally::votes);
         int all = votes.nodeVotes() + votes.device();
-        return best.map(partition -> line("%s: %d of %s, %d required%s".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum(), assumed),
+        return best.map(partition -> line("%s: %d of %s, %d required%s".formatted(partition.quorate() ? "Has quorum" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum(), assumed),
                 "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: all cluster nodes are down", "mdi2s-scale-balance", "error-icon"));
     }
 

@@ -39,7 +39,7 @@ public final class QuorumWords {
         return votes;
     }
 
-    /// `As found. Quorate: 2 of 3 votes, none spare.`
+    /// `As found. Has quorum: 2 of 3 votes, none spare.`
     ///
     /// @param hasStatus whether there are two states to tell apart
     public String verdict(boolean hasStatus) {

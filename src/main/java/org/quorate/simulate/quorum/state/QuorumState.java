@@ -163,13 +163,13 @@ public final class QuorumState {
         return count() + assumedMark();
     }
 
-    /// `Quorate: 2 of 3 votes, none spare, assuming default settings.`
+    /// `Has quorum: 2 of 3 votes, none spare, assuming default settings.`
     public String headline() {
         String assuming = isAssumed() ? ", " + ASSUMING + "." : ".";
         return switch (kind()) {
             case NO_NODES -> "There are no cluster nodes yet.";
-            case SPARE, NO_SPARE -> "Quorate: " + count() + assuming;
-            case REPORTED -> "Quorate according to the status: " + votes() + assuming;
+            case SPARE, NO_SPARE -> "Has quorum: " + count() + assuming;
+            case REPORTED -> "Has quorum according to the status: " + votes() + assuming;
             case LOST -> (isDisputed() ? "No quorum according to the status: " : "No quorum: ")
                     + (isDisputed() || present() >= required() ? votes() : count()) + assuming;
         };

@@ -202,8 +202,8 @@ class WhatIfBarsTest {
 
     @Test
     void theStatusBarSaysHowItStandsAtTheMoment(FxRobot robot) {
-        assertThat(status(2)).containsExactly("What-if: the design is not changed", "Quorate: 2 of 3 votes, 2 required", "Both lost nodes wait for fencing");
-        assertThat(status(0)).contains("Quorate: 3 of 3 votes, 2 required");
+        assertThat(status(2)).containsExactly("What-if: the design is not changed", "Has quorum: 2 of 3 votes, 2 required", "Both lost nodes wait for fencing");
+        assertThat(status(0)).contains("Has quorum: 3 of 3 votes, 2 required");
         assertThat(status(playthrough.moments().size() - 1)).endsWith("Both lost nodes are fenced");
     }
 

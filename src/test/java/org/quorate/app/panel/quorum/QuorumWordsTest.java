@@ -10,7 +10,7 @@ class QuorumWordsTest {
 
     @Test
     void saysHowManyMayFail() {
-        assertThat(words(Designs.cluster().nodes(5)).verdict(false)).isEqualTo("Quorate: 5 of 5 votes, 2 spare.");
+        assertThat(words(Designs.cluster().nodes(5)).verdict(false)).isEqualTo("Has quorum: 5 of 5 votes, 2 spare.");
         assertThat(words(Designs.cluster().nodes(5)).state().details()).containsExactly("Quorum requires 3 votes: 2 cluster nodes may fail.");
         assertThat(words(Designs.cluster()).verdict(false)).isEqualTo("There are no cluster nodes yet.");
         assertThat(words(Designs.cluster().nodes(2).quorum("expected_votes", "8").quorum("two_node", "0")).state().isQuorate()).isFalse();

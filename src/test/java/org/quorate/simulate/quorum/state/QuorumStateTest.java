@@ -30,7 +30,7 @@ class QuorumStateTest {
     void aLostNodeLeavesNoSpareVote() throws Exception {
         QuorumState quorum = QuorumState.of(lostNode(UnaryOperator.identity()));
 
-        assertThat(quorum.headline()).isEqualTo("Quorate: 2 of 3 votes, none spare, assuming default settings.");
+        assertThat(quorum.headline()).isEqualTo("Has quorum: 2 of 3 votes, none spare, assuming default settings.");
         assertThat(quorum.details()).containsExactly("node2 does not vote.", "Quorum requires 2 votes: no cluster node may fail.");
         assertThat(quorum.table().byLoss()).extracting(QuorumTable.Row::lost).containsExactly("host node1", "host node3");
         assertThat(quorum.table().byLoss()).noneMatch(QuorumTable.Row::quorate);
@@ -49,7 +49,7 @@ class QuorumStateTest {
         QuorumState quorum =
                 QuorumState.of(lostNode(cib -> cib.replaceAll("<node(_state)? id=\"3\"[^>]*/>|<rsc_location [^>]*node3\"[^>]*/>", "")));
 
-        assertThat(quorum.headline()).isEqualTo("Quorate: 1 of 2 votes, none spare, assuming default settings.");
+        assertThat(quorum.headline()).isEqualTo("Has quorum: 1 of 2 votes, none spare, assuming default settings.");
         assertThat(quorum.missingFile().orElseThrow()).endsWith("and two_node.");
     }
 
@@ -67,7 +67,7 @@ class QuorumStateTest {
         QuorumState quorum = QuorumState.of(lostNode(cib -> cib.replace(NODE3_UP, NODE3_DOWN)));
 
         assertThat(quorum.kind()).isEqualTo(Kind.REPORTED);
-        assertThat(quorum.headline()).startsWith("Quorate according to the status: 1 of 3 votes");
+        assertThat(quorum.headline()).startsWith("Has quorum according to the status: 1 of 3 votes");
         assertThat(quorum.dispute().orElseThrow()).startsWith("The status reports quorum, but default settings require 2 votes.");
     }
 
@@ -93,7 +93,7 @@ class QuorumStateTest {
     void aDesignAssumesNothing() {
         QuorumState quorum = QuorumState.of(Designs.cluster().nodes(5).facts());
 
-        assertThat(quorum.headline()).isEqualTo("Quorate: 5 of 5 votes, 2 spare.");
+        assertThat(quorum.headline()).isEqualTo("Has quorum: 5 of 5 votes, 2 spare.");
         assertThat(quorum.missingFile()).isEmpty();
     }
 }
