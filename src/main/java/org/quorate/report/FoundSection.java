@@ -44,7 +44,7 @@ final class FoundSection {
     List<Html> summary() {
         List<FoundEntry> entries = found.entries();
         Sign sign = found.hasFailure() ? Sign.ERROR : entries.isEmpty() ? Sign.OK : Sign.ONLY;
-        boolean isAllUp = found.stopped().isEmpty() && subjects(Kind.OFFLINE).isEmpty();
+        boolean isAllUp = subjects(Kind.STOPPED).isEmpty() && subjects(Kind.OFFLINE).isEmpty();
         String withoutFailure = isAllUp ? "no open failure" : "not everything is running";
         String state = found.hasFailure() ? "the cluster needs attention" : entries.isEmpty() ? "healthy" : withoutFailure;
         List<Html> lines = onFirstPage().stream().<Html>map(entry -> Html.of("li", Html.of("b", entry.summary()), " " + entry.detail()))

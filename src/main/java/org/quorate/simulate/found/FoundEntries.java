@@ -123,10 +123,23 @@ final class FoundEntries {
             found.survivors().stopping().forEach(this::addStopping);
         }
         found.withoutPrimary().forEach(name -> add(Kind.UNPROMOTED, whyUnpromoted(name), name));
-        found.stopped().forEach(name -> add(Kind.STOPPED, "", name));
+        found.stopped().forEach(name -> addStopped(name, found.banningProbes(name)));
+        found.missingInstances().forEach(this::addMissing);
         found.unmanaged().forEach(name -> addResource(Kind.UNMANAGED, "", name));
         for (List<FailedOperation> ofResource : Groups.of(found.failures(), FailedOperation::resource)) {
             addResource(Kind.FAILED_EARLIER, detail(ofResource), ofResource.getFirst().resource());
+        }
+    }
+
+    private void addStopped(String subject, List<FailedOperation> probes) {
+        add(Kind.STOPPED, probes.isEmpty() ? "" : detail(probes), subject);
+    }
+
+    private void addMissing(String resource, List<String> nodes) {
+        List<FailedOperation> probes = found.banningProbes(resource).stream().filter(probe -> nodes.contains(probe.node())).toList();
+        if (!probes.isEmpty() || !mentioned.contains(resource)) {
+            nodes.forEach(node -> addStopped(resource + " on " + node,
+                    probes.stream().filter(probe -> probe.node().equals(node)).toList()));
         }
     }
 

@@ -166,6 +166,15 @@ public final class FoundState {
                 .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
     }
 
+    Map<String, List<String>> missingInstances() {
+        return MissingInstances.of(facts, status);
+    }
+
+    /// See [ReportedStatus#banningProbes].
+    List<FailedOperation> banningProbes(String resource) {
+        return status.banningProbes().stream().filter(probe -> probe.resource().equals(resource)).toList();
+    }
+
     /// The promotable resources that are active without a primary, although the configuration asks for one. Each is an outage.
     public List<String> withoutPrimary() {
         return status.withoutPrimary();

@@ -119,8 +119,9 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
                 .of()).stream()
                 .filter(name -> gainsNode(name, promotedByPlan, promotedAfter)).toList());
         Map<String, Set<String>> startedByPlan = nodes(found, plan, Placed::starts);
+        Map<String, Set<String>> nodesByPlan = nodes(found, plan, Placed::runs);
         List<String> detours = running.stream().filter(name -> !blocked.contains(name) && !waiting.contains(name))
-                .filter(name -> gainsNode(name, nodesAfter, startedByPlan)).toList();
+                .filter(name -> gainsNode(name, nodesAfter, startedByPlan) && gainsNode(name, nodesByPlan, nodesAfter)).toList();
         add(remarks, "%s " + Count.form(detours.size(), "starts", "start") + " on another node first, which causes a second interruption.",
                 detours);
         if (found.fencing().stream().anyMatch(each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST)) {

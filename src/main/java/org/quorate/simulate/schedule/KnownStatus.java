@@ -21,6 +21,7 @@ final class KnownStatus {
     final FoundNode[] nodes;
     final Found[] found;
     final List<FailedOperation> failures = new ArrayList<>();
+    final List<FailedOperation> banningProbes = new ArrayList<>();
     /// by node
     private final List<Map<String, String>> attributes = new ArrayList<>();
     private final Map<String, XmlElement> states = new HashMap<>();

@@ -53,12 +53,14 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
     }
 
     /// A hard error, such as a missing agent, bans a resource until a cleanup. Later states have no history, so this adds a fail count.
+    /// A bundle overrides such a ban inside its containers.
     private static ClusterState withLastingBans(ClusterState status) {
         List<String> handled = Stream.concat(StoppedByFailure.forbidden(status).stream(), blocked(status).stream()).toList();
         ClusterState state = status;
         for (Item item : status.problem().items) {
             for (int node : status.activity(item).bans().keySet()) {
-                if (item.isPrimitive() && item.container == null && !handled.contains(item.base) && !status.node(node).unclean()) {
+                boolean lasts = !status.node(node).unclean() && !status.problem().nodes.get(node).ofBundle();
+                if (item.isPrimitive() && item.container == null && !handled.contains(item.base) && lasts) {
                     String failCount = "fail-count-%s#monitor_0".formatted(item.historyName());
                     state = state.withAttributes(status.problem().nodes.get(node).name(), Map.of(failCount, "INFINITY"));
                 }

@@ -15,7 +15,9 @@ import org.quorate.cib.XmlElement;
 ///
 /// @param plan    the scheduler's next transition, if all fencing succeeds
 /// @param targets the nodes that must be fenced
-public record ReportedStatus(ClusterState state, List<FailedOperation> failures, Assignment plan, List<FenceTarget> targets) {
+/// @param banningProbes the results, such as "not installed", that are no failure, but keep a resource off an otherwise allowed node
+public record ReportedStatus(ClusterState state, List<FailedOperation> failures, Assignment plan, List<FenceTarget> targets,
+        List<FailedOperation> banningProbes) {
 
     /// what a CIB says of itself, and not of its configuration
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "no-quorum-panic", "dc-uuid", "execution-date");
@@ -39,7 +41,7 @@ public record ReportedStatus(ClusterState state, List<FailedOperation> failures,
         SchedulingProblem problem = read.state().problem();
         Work work = new Work(problem, read.state(), problem.initialIn(read.state()), problem.rules);
         Assignment plan = Scheduler.run(work);
-        return new ReportedStatus(read.state(), read.failures(), plan, new FenceTargets(work, read.failures()).all());
+        return new ReportedStatus(read.state(), read.failures(), plan, new FenceTargets(work, read.failures()).all(), read.banningProbes());
     }
 
     public SchedulingProblem problem() {

@@ -73,6 +73,10 @@ final class ResourceHistory {
         if (masked) {
             effect.succeeded(operation, operation.expected());
             known.ban(found.item.unique ? found.item : found.item.top(), node);
+            if (known.problem.allows(found.item, node)) {
+                known.banningProbes.add(new FailedOperation(known.problem.owner(found.item.id), "probe", known.name(node), false, false,
+                        operation.resultText(), operation.time()));
+            }
             return;
         }
         switch (outcome) {

@@ -165,7 +165,12 @@ public final class SchedulingProblem {
         return initial;
     }
 
-    /// The same with recording tables for some items.
+    /// Whether the configuration alone lets an item run on a node.
+    boolean allows(Item item, int node) {
+        return initial[item.index].at(node) >= 0;
+    }
+
+    /// Returns [#initialIn] with recording tables for some items.
     Table[] recording(ClusterState state, Predicate<Item> recorded) {
         return new InitialScores(items, nodes, connections).record(top, reading.locations, state::isManaged, recorded);
     }

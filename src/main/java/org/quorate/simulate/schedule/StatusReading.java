@@ -41,7 +41,7 @@ public final class StatusReading {
         return withFailures(cib, agents).state();
     }
 
-    record Result(ClusterState state, List<FailedOperation> failures) {}
+    record Result(ClusterState state, List<FailedOperation> failures, List<FailedOperation> banningProbes) {}
 
     static Result withFailures(XmlElement cib, AgentDescriptions agents) {
         ProblemReading.Past past = past(cib);
@@ -52,7 +52,8 @@ public final class StatusReading {
             reading = new StatusReading(cib, past, agents);
             state = reading.read();
         }
-        return new Result(state, reading.known.failures.stream().distinct().toList());
+        return new Result(state, reading.known.failures.stream().distinct().toList(),
+                reading.known.banningProbes.stream().distinct().toList());
     }
 
     /// What reading has shown of names and of resources that are not configured any more: with that it is read again.
