@@ -44,6 +44,7 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
@@ -81,6 +82,11 @@ public final class AcceptanceTests {
 
     private List<AcceptanceTest> all() {
         List<AcceptanceTest> all = new ArrayList<>(List.of(atRest()));
+        if (!review.unmanaged().isEmpty()) {
+            String obstacle = Services.unrecovered(review.unmanaged()) + " Do not fence or crash a node.";
+            all.add(new AcceptanceTest("Fencing and failures", List.of(), "", Optional.of(obstacle)));
+            return all;
+        }
         fencedByHand().ifPresent(all::add);
         trials().stream().sorted(Comparator.comparingInt(Trial::harm)).map(this::test).forEach(all::add);
         return all;

@@ -52,9 +52,14 @@ record FailureResult(GoalFailure failure, List<GoalTrial> trials, List<String> o
 
     /// Returns clauses without a full stop: `shop stops; web is down for about 41 s`.
     String impact() {
+        return impact(List.of());
+    }
+
+    String impact(List<String> furtherClauses) {
         List<String> clauses = new ArrayList<>();
         Groups.of(trials, FailureResult::likeness).forEach(alike -> clauses.add(clause(alike)));
         clauses.addAll(onCluster);
+        clauses.addAll(furtherClauses);
         return clauses.isEmpty() ? "no service is interrupted" : String.join("; ", clauses);
     }
 

@@ -11,6 +11,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Term;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
@@ -112,8 +113,8 @@ final class FailureWords {
     /// Describes the first failure, and names it if the others differ.
     String impact(List<FailureResult> group) {
         FailureResult first = group.getFirst();
-        String impact = first.impact();
-        return group.stream().map(FailureResult::impact).allMatch(impact::equals) ? impact
+        String impact = first.impact(review.unmanaged().isEmpty() ? List.of() : List.of(Services.UNMANAGED_IMPACT));
+        return group.stream().map(FailureResult::impact).allMatch(first.impact()::equals) ? impact
                 : "if %s, %s".formatted(first.failure().phrase(), impact);
     }
 

@@ -76,7 +76,8 @@ final class FailuresSection {
             section.addAll(List.of(Html.of("h2", "Outages that no goal covers"), outages.html("survive")));
         }
         if (!table.isEmpty()) {
-            section.addAll(List.of(Html.of("h2", "Tolerated failures"), table.html("survive"),
+            String title = review.unmanaged().isEmpty() ? "Tolerated failures" : "Failures that may stop unmanaged services";
+            section.addAll(List.of(Html.of("h2", title), table.html("survive"),
                     Html.of("p", "Timeouts: the downtime if every step takes as long as its timeout allows.").styled("small")));
         }
         Stream.concat(new FailureNotes(review, results).all(), external.spared().stream()).forEach(text -> section.add(Html.of("p", text)));

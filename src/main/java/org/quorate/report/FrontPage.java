@@ -133,6 +133,10 @@ final class FrontPage {
         if (review.hasFailureNow()) {
             return withPromises(Sign.ERROR, "Not ready: the cluster must recover first", summary);
         }
+        if (!review.unmanaged().isEmpty()) {
+            String unmanaged = Count.of(review.unmanaged().size(), "service is", "services are");
+            return withPromises(Sign.ONLY, "Not ready: %s unmanaged".formatted(unmanaged), summary);
+        }
         if (hasBasisLater() && !open.isEmpty()) {
             summary = "%s The design can be signed once %s.".formatted(summary.strip(), Names.listed(open));
         }

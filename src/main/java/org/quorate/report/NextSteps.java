@@ -91,6 +91,8 @@ final class NextSteps {
         }
         if (review.isRefused() || review.hasOpenGoals()) {
             steps.add("Create a new report from the corrected design.");
+        } else if (!review.unmanaged().isEmpty()) {
+            steps.add("Create a new report once the cluster manages all services again.");
         } else {
             steps.add((review.isAheadOfCluster() ? "Apply the changes. " : "")
                     + (review.hasFailureNow() ? "Wait until the cluster has recovered. " : "")

@@ -53,6 +53,7 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -298,6 +299,15 @@ public record Review(
     List<String> idle() {
         Outcome started = facts.keep(Outcome.class, "started", () -> fresh.next(fresh.running(), List.of()));
         return started.fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+    }
+
+    /// The services that nothing recovers: those that the design leaves unmanaged, and those on a node in maintenance.
+    List<String> unmanaged() {
+        Services services = Services.of(fresh.facts());
+        List<String> asFound = found.flatMap(FoundState::of).map(FoundState::unmanaged).orElse(List.of());
+        return Stream.concat(services.unmanaged().stream(),
+                services.workloads().filter(unit -> unit.enabled().stream().anyMatch(asFound::contains)).map(Services.Unit::name))
+                .distinct().toList();
     }
 
     /// The outcome without any event.

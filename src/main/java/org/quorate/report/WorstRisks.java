@@ -22,6 +22,7 @@ import org.quorate.rules.RulePage;
 import org.quorate.simulate.DisabledResources;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
@@ -41,9 +42,12 @@ final class WorstRisks {
         boolean isRecoveryLong = review.found().filter(found -> RecoverySteps.of(found).size() > SHOWN).isPresent();
         int shown = isRecoveryLong ? 1 : SHOWN;
         List<Html> risks = new ArrayList<>();
+        if (!review.isRefused() && !review.unmanaged().isEmpty()) {
+            risks.add(Html.of("li", Sign.WARNING.html(), Html.of("b", Services.unrecovered(review.unmanaged()))));
+        }
         List<FindingEntry> entries = review.entries().stream()
                 .filter(entry -> entry.findings().stream().anyMatch(finding -> isRisk(review, finding))).toList();
-        Groups.of(entries, WorstRisks::kind).stream().limit(shown).forEach(alike -> risks.add(finding(alike)));
+        Groups.of(entries, WorstRisks::kind).stream().limit(shown - risks.size()).forEach(alike -> risks.add(finding(review, alike)));
 
         FailureWords words = new FailureWords(review, results);
         List<FailureResult> outages = results.all().stream().filter(each -> !each.isTolerated())
@@ -95,11 +99,14 @@ final class WorstRisks {
         if (finding.severity() != Severity.WARNING) {
             return finding.severity() == Severity.ERROR;
         }
-        Facts facts = review.facts();
         boolean endangersData = review.rules().page(finding.rule()).flatMap(RulePage::harm).equals(Optional.of(Harm.DATA_DAMAGED));
-        boolean isDormant = !finding.subjects().isEmpty() && finding.subjects().stream()
+        return !review.services().isEmpty() && !isDormant(review.facts(), finding)
+                && (endangersData || GoalImpact.of(finding) != GoalImpact.HARMLESS);
+    }
+
+    private static boolean isDormant(Facts facts, Finding finding) {
+        return !finding.subjects().isEmpty() && finding.subjects().stream()
                 .allMatch(id -> facts.topology().find(id, Resource.class).filter(each -> isDisabledService(facts, each)).isPresent());
-        return !review.services().isEmpty() && !isDormant && (endangersData || GoalImpact.of(finding) != GoalImpact.HARMLESS);
     }
 
     /// A disabled fence device or node affects other resources.
@@ -143,9 +150,10 @@ final class WorstRisks {
         return finding.counterexample().isPresent() ? finding.id() : List.of(finding.rule(), finding.caseId(), entry.severity());
     }
 
-    private static Html finding(List<FindingEntry> alike) {
+    private static Html finding(Review review, List<FindingEntry> alike) {
         FindingEntry entry = alike.getFirst();
-        Finding finding = entry.finding();
+        Finding finding = entry.findings().stream().filter(each -> each.severity() == Severity.ERROR || !isDormant(review.facts(), each))
+                .findFirst().orElse(entry.finding());
         List<String> sentences = new ArrayList<>();
         entry.commonCause().ifPresent(cause -> sentences.add(cause + "."));
         sentences.add(finding.message());

@@ -163,7 +163,9 @@ final class SweepText {
         String moved = "so if resources run on other nodes%s (%s)".formatted(hasMaintenance ? " or during maintenance" : "",
                 Names.listed(elsewhere, NAMED_ELSEWHERE));
         String state = singles.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "stopped" : "stopped or unavailable";
-        return "%d of %s %s services %s.".formatted(stopping, Count.of(singles.size(), "single failure"),
+        String pattern = Services.of(facts).unmanaged().isEmpty() ? "%d of %s %s services %s."
+                : "After any failure, " + Services.UNMANAGED_IMPACT + ". %d of %s %s other services %s.";
+        return pattern.formatted(stopping, Count.of(singles.size(), "single failure"),
                 Count.form(stopping, "leaves", "leave"), state)
                 + sentence(alsoQuorum, "also causes", "also cause", "loss of quorum")
                 + sentence(elsewhere.size(), stopping == 0 ? "does" : "more does", stopping == 0 ? "do" : "more do", moved)

@@ -152,6 +152,9 @@ public final class ServiceImpact {
             clauses.add("the impact on resources without a linked volume is unknown");
         }
         possibleReset().ifPresent(clauses::add);
+        if (!outcome.events().isEmpty() && !Services.of(facts).unmanaged().isEmpty()) {
+            clauses.add(Services.UNMANAGED_IMPACT);
+        }
         if (hasOpenRace() && isRecovered()) {
             clauses.add(OPEN_RACE);
         }
@@ -186,7 +189,8 @@ public final class ServiceImpact {
     /// Returns the state in the end, without a full stop. It leaves out interruptions that are over by then.
     public String endState() {
         return !isRecovered() ? Names.listed(lasting()) : hasOpenRace() ? OPEN_RACE
-                : isUnknown() ? "the state of resources without a linked volume is unknown" : "no service stays stopped";
+                : isUnknown() ? "the state of resources without a linked volume is unknown"
+                : Services.of(facts).unmanaged().isEmpty() ? "no service stays stopped" : Services.UNMANAGED_IMPACT;
     }
 
     private List<String> lasting() {

@@ -13,9 +13,13 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.Idle;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Defines what a service is: a top-level primitive, group, clone or bundle that users see, however many members and instances it has.
@@ -45,7 +49,10 @@ public final class Services {
         }
     }
 
-    private static final int NAMED_DISABLED = 3;
+    /// The clause for each result that leaves out the [#unmanaged] services.
+    public static final String UNMANAGED_IMPACT = "unmanaged services may stay stopped";
+
+    private static final int NAMED = 3;
 
     private final Facts facts;
     private final DisabledResources disabled;
@@ -80,22 +87,47 @@ public final class Services {
                 : Optional.empty();
     }
 
+    /// Returns the enabled services and guest VMs that predictions leave out, because a fresh start starts no unmanaged resource.
+    /// If one only waits for an unmanaged resource, that resource is named instead.
+    public List<String> unmanaged() {
+        List<String> members = workloads().flatMap(unit -> unit.enabled().stream()).toList();
+        return leftOut().filter(idle -> members.contains(idle.resource()))
+                .map(idle -> facts.resources().find(idle.cause()).or(() -> facts.resources().find(idle.resource())).orElseThrow())
+                .map(cause -> facts.resources().outermost(cause).name()).distinct().toList();
+    }
+
+    private Stream<Idle> leftOut() {
+        return StartState.of(facts).isImported() ? Stream.empty()
+                : Placement.estimate(facts).idle().stream().filter(idle -> idle.root() == Reason.UNMANAGED);
+    }
+
+    /// Returns the services and guest VMs.
+    public Stream<Unit> workloads() {
+        return units.stream().filter(unit -> unit.kind() != Kind.SUPPORT);
+    }
+
+    public static String unrecovered(List<String> unmanaged) {
+        return "Nothing recovers %s after a failure, because %s unmanaged.".formatted(Names.listed(unmanaged, NAMED),
+                Count.form(unmanaged.size(), "it is", "they are"));
+    }
+
     /// Returns a warning about the enabled members that run in none of these states. No impact includes them.
     public Optional<String> neverRunning(ClusterCondition... states) {
-        List<String> idle = idle(states).filter(member -> !disabled.contains(member))
+        List<String> unmanaged = unmanaged();
+        List<String> explained = unmanaged.isEmpty() ? List.of() : leftOut().map(Idle::resource).toList();
+        List<String> idle = idle(states).filter(member -> !disabled.contains(member) && !explained.contains(member))
                 .map(member -> member + disabled.need(member).map(" (%s)"::formatted).orElse("")).toList();
-        if (idle.isEmpty()) {
-            return Optional.empty();
-        }
         String when = StartState.of(facts).isImported() ? "Already stopped or blocked" : "Stopped even without a failure";
-        return Optional.of("%s, and therefore not counted: %s.".formatted(when, Names.first(idle, Prose.MOST)));
+        String warning = (unmanaged.isEmpty() ? "" : unrecovered(unmanaged))
+                + (idle.isEmpty() ? "" : " %s, and therefore not counted: %s.".formatted(when, Names.first(idle, Prose.MOST)));
+        return Optional.of(warning.strip()).filter(text -> !text.isEmpty());
     }
 
     /// Returns a plain remark about the disabled ones.
     public Optional<String> disabledIn(ClusterCondition... states) {
         List<String> idle = idle(states).filter(disabled::contains).toList();
         return idle.isEmpty() ? Optional.empty()
-                : Optional.of("Disabled, and therefore not counted: %s.".formatted(Names.first(idle, NAMED_DISABLED)));
+                : Optional.of("Disabled, and therefore not counted: %s.".formatted(Names.first(idle, NAMED)));
     }
 
     private Stream<String> idle(ClusterCondition... states) {
