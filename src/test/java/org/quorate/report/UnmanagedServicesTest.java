@@ -59,6 +59,7 @@ class UnmanagedServicesTest {
         assertThat(Answer.to("sweep", cib).out()).contains("Nothing recovers app after a failure", "leave other services stopped")
                 .doesNotContain("Stopped even without a failure");
         assertThat(Answer.to("simulate", cib, "--fail", "node1").out()).contains("fails, unmanaged services may stay stopped.");
+        assertThat(Answer.to("sweep", cib, "--format", "json").out()).containsPattern("\"unmanaged\" ?: ?\\[\\s*\"app\"");
     }
 
     @Test

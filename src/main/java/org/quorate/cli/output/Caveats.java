@@ -16,6 +16,7 @@ import org.quorate.rules.Doubts;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Groups;
 
@@ -25,7 +26,8 @@ import org.quorate.text.Groups;
 /// @param doubts  findings that it may not follow
 /// @param gaps    what it had to assume
 /// @param start   empty if the input has no status
-public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps, Optional<Beginning> start) {
+/// @param unmanaged the services that it leaves out
+public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> gaps, Optional<Beginning> start, List<String> unmanaged) {
 
     /// `--verbose` lists all.
     private static final int MOST_DOUBTS = 3;
@@ -34,7 +36,7 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     public static Caveats of(Optional<Beginning> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
         List<Finding> relevant = refusal.isPresent() ? List.of() : Doubts.about(outcomes, doubts.join(), whatIf.facts());
-        return new Caveats(refusal, relevant, whatIf.gaps(outcomes), start);
+        return new Caveats(refusal, relevant, whatIf.gaps(outcomes), start, Services.of(whatIf.facts()).unmanaged());
     }
 
     /// Looks for the doubts while the prediction is made, by the rules that `check` would go by.
@@ -124,6 +126,9 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
                 pair(json, "rule", doubt.rule(), "message", doubt.message());
             }
             json.writeEndArray();
+        }
+        if (!unmanaged.isEmpty()) {
+            OutcomeJson.texts(json, "unmanaged", unmanaged);
         }
         if (!gaps.isEmpty()) {
             json.writeArrayFieldStart("assumed");

@@ -194,7 +194,8 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         add(sentences, "%s " + Count.form(down.size(), "stays", "stay") + " down.", down);
         String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
         add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
-        add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + " for a fencing that fails.", waiting);
+        String failing = fenced.isEmpty() ? " for a fencing that fails." : " for the fencing of another node, which fails.";
+        add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + failing, waiting);
         remarks.stream().filter(remark -> !stated.contains(remark)).forEach(sentences::add);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
