@@ -177,7 +177,7 @@ public final class ShellScript {
     private void rejectUnknown(SimpleCommand command) {
         omit(command);
         ledger.error(command.firstLine(), ShellLines.mentionsChange(String.join(" ", command.outline()))
-                ? "Other text precedes the pcs or crm command in this line. Remove that text, and keep the command."
+                ? "The line must start with pcs or crm, in lower case. Remove any text before the command."
                 : "Unknown command%s. If it does not change the cluster, remove the line.".formatted(shownName(command)));
     }
 

@@ -105,7 +105,7 @@ class SurroundingTextTest {
     @Test
     void anErrorQuotesOnlyWhatIsWrittenAndKeepsTheSetting() {
         assertThat(checked(CREATE + "(one) pcs property set stonith-enabled=false\n(all) frobnicate\n").err())
-                .contains("input:2: Other text precedes the pcs or crm command", "input:3: Unknown command").doesNotContain("$");
+                .contains("input:2: The line must start with pcs or crm", "input:3: Unknown command").doesNotContain("$");
     }
 
     @Test
