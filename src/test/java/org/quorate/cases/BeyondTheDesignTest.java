@@ -99,7 +99,7 @@ class BeyondTheDesignTest {
     void theSweepSaysWhatItDoesNotCount() {
         String cluster = "node 1: a\nnode 2: b\nprimitive d Dummy\ngroup g d meta is-managed=false\nproperty stonith-enabled=false\n";
 
-        assertThat(Answer.typing(cluster, "sweep", "-").out()).contains("not counted: d",
+        assertThat(Answer.typing(cluster, "sweep", "-").out()).contains("Nothing recovers g after a failure",
                 "Warning: Fencing is disabled");
     }
 }
