@@ -86,7 +86,7 @@ public class FormLawTest {
 
     static IntStream seeds() {
         return IntStream.rangeClosed(Integer.getInteger("forms.firstSeed", 3),
-                Integer.getInteger("forms.lastSeed", ProofSize.CURRENT.of(30)));
+                Integer.getInteger("forms.lastSeed", 2 + ProofSize.CURRENT.of(28)));
     }
 
     @Tag("full")
