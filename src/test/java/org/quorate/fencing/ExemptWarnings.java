@@ -49,6 +49,8 @@ final class ExemptWarnings {
         // The user must still enter the targets of a new fence device, and the address of a new or copied one.
         exempt("FEN-13", NO_CASE, "FENCE_DEVICE");
         exempt("FEN-15", NO_CASE, "FENCE_DEVICE", COPY);
+        // The user must still choose the members of a new tag.
+        exempt("RES-18", NO_CASE, "TAG");
         // The user must still specify the host of a remote node, with its watchdog.
         exempt("FEN-46", "no-watchdog", REMOTE_NODE, VM, WATCHDOG_LEVEL);
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
 import org.quorate.advice.Advisor;
+import org.quorate.advice.PlanStep;
 import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.Finding;
@@ -65,7 +66,7 @@ class OneAnswerTest {
                 findings.stream().filter(each -> each.rule().equals("DOM-01") && each.subjects().contains(rack)).findFirst().orElseThrow();
 
         assertThat(advisor.forFinding(quorum, List.of(quorum))).isSameAs(advisor.forGoals());
-        assertThat(advisor.forGoals().remarks()).anyMatch(line -> line.contains("with a witness in site1"));
+        assertThat(advisor.forGoals().steps()).flatMap(PlanStep::lines).anyMatch(line -> line.text().contains("with a witness in site1"));
     }
 
     @Test

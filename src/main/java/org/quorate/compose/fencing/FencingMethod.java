@@ -77,13 +77,14 @@ public enum FencingMethod {
     public List<String> agents() {
         return AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
                 .filter(name -> name.standard().equals("stonith") && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
-                .filter(FencingMethod::hasUsualParameters).map(AgentName::type).toList();
+                .filter(this::hasUsualParameters).map(AgentName::type).toList();
     }
 
-    /// Most plugins of cluster-glue need parameters that the dialog does not ask for.
-    private static boolean hasUsualParameters(AgentName agent) {
+    /// Most plugins of cluster-glue need parameters that the dialog does not ask for. Without an address, a BMC is a cable, which
+    /// works from only one node.
+    private boolean hasUsualParameters(AgentName agent) {
         return DeviceParameters.takesAddress(agent)
-                || AgentDescriptions.bundled().describe(agent).byDefault().words(Verb.TARGETS).isEmpty();
+                || (this != IPMI && AgentDescriptions.bundled().describe(agent).byDefault().words(Verb.TARGETS).isEmpty());
     }
 
     boolean suits(Node node, Topology topology) {
