@@ -8,6 +8,7 @@ import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.model.Design;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
@@ -24,7 +25,7 @@ final class FormatVersion {
     static final int LEAST = 1;
 
     /// The newest version that is read and written.
-    static final int NEWEST = 7;
+    static final int NEWEST = 8;
 
     /// From this version on a file may leave out what follows from the rest.
     static final int OF_SHORT_FORMS = 2;
@@ -38,6 +39,8 @@ final class FormatVersion {
 
     /// Releases that read up to version 6 find no path to clients through a pair of core switches.
     private static final int OF_SWITCH_PAIRS = 7;
+
+    private static final int OF_DIRECT_CABLES = 8;
 
     /// Matches an event for a cable between sites, or for the gateway of a site.
     private static final Pattern SITE_CABLE = Pattern.compile("(?:fail:|return:|cold-start-without:)?(cable:.+/.+|.+/gateway)");
@@ -81,6 +84,9 @@ final class FormatVersion {
     }
 
     private static int ofValues(Design design) {
+        if (!DirectCable.all(design.topology()).isEmpty()) {
+            return OF_DIRECT_CABLES;
+        }
         if (hasSwitchPair(design.topology())) {
             return OF_SWITCH_PAIRS;
         }

@@ -16,9 +16,10 @@ import org.quorate.designfile.yaml.Problems;
 /// places, so that problems are reported where they stand in the old file.
 final class Migrations {
 
-    /// the change at index n leads from version n to n + 1; versions 2 to 7 add keys or values, and change none
+    /// the change at index n leads from version n to n + 1; versions 2 to 8 add keys or values, and change none
     private static final List<UnaryOperator<Mapping>> STEPS = List.of(Migrations::from0, UnaryOperator.identity(), UnaryOperator.identity(),
-            UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity());
+            UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity(),
+            UnaryOperator.identity());
 
     private Migrations() {
     }

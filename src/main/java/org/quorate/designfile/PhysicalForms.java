@@ -38,10 +38,10 @@ final class PhysicalForms {
             Field.optional("source", POWER, "The PDU or power feed that the power supply is connected to. Unknown if omitted."),
             Field.optional("outlet", Forms.TEXT, "The outlet of the PDU."));
 
-    static final RecordForm<Port> PORT = RecordForm.of(Port.class, "a port", "A connection to a network.",
-            Field.required("network", Forms.reference(Network.class), "The network."),
-            Field.optional("through", Forms.reference(Switch.class), "The switch that the port is connected to. Unknown if omitted."),
-            Field.optional("address", Forms.TEXT, "The address on this network, or dhcp."));
+    static final RecordForm<Port> PORT = port(Forms.reference(Switch.class), "The switch that the port is connected to.");
+    private static final RecordForm<Port> HOST_PORT = port(Forms.reference(Switch.class, Host.class),
+            "The switch that the port is connected to, or, since format version 8, the host at the other end of a direct cable.")
+            .defined("HostPort");
 
     private static final Field<?> SUPPLIES = Field.list("supplies", SUPPLY, "The power supply units.");
     private static final Field<?> PORTS = Field.list("ports", PORT, "The connections to networks.");
@@ -106,7 +106,7 @@ final class PhysicalForms {
             Field.optional("hypervisor", Forms.TEXT, "The hypervisor (KVM). If omitted, the host runs no virtual machines."),
             Field.optional("watchdog", Forms.TEXT, "The device file of the hardware watchdog, or softdog."),
             Field.optional("controller", CONTROLLER, "The BMC of the host."),
-            SUPPLIES, PORTS, INTERFACES, RESOLVES).inLines();
+            SUPPLIES, Field.list("ports", HOST_PORT, "The connections to networks."), INTERFACES, RESOLVES).inLines();
 
     static final RecordForm<VirtualMachine> VIRTUAL_MACHINE = RecordForm.element(VirtualMachine.class, "name", "A virtual machine.",
             Field.optional("host", Forms.reference(Host.class), "The host that runs the virtual machine. Omit for virtual machines that the cluster manages."),
@@ -140,6 +140,13 @@ final class PhysicalForms {
             Field.withDefault("text", Forms.TEXT, "", "The text of the note."));
 
     private PhysicalForms() {
+    }
+
+    private static RecordForm<Port> port(Form<ElementId> peer, String description) {
+        return RecordForm.of(Port.class, "a port", "A connection to a network.",
+                Field.required("network", Forms.reference(Network.class), "The network."),
+                Field.optional("through", peer, description + " Unknown if omitted."),
+                Field.optional("address", Forms.TEXT, "The address on this network, or dhcp."));
     }
 
     /// Without `{n}`, the name may be that of one volume in a saved file.

@@ -12,7 +12,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Finds what no analysis could finish: a resource that contains itself, deep nesting, too many instances, a pattern that backtracks.
-/// A BMC on a port that its host lacks could not be analysed either.
+/// A BMC on a port that its host lacks could not be analysed either, nor could a direct cable with one end.
 /// Files that exceed a limit are refused, and so are such edits.
 public final class Limits {
 
@@ -43,6 +43,7 @@ public final class Limits {
         limits.checkInstances();
         limits.checkPatterns();
         limits.checkSharedPorts();
+        DirectCable.looseEnds(topology).forEach(limits::addLooseEnd);
         return List.copyOf(limits.found);
     }
 
@@ -129,6 +130,15 @@ public final class Limits {
                             "The BMC of %s shares port %d, but the host has %s. Specify one of its ports, or no shared port."
                                     .formatted(host.name(), number, Count.of(host.ports().size(), "port"))));
         }
+    }
+
+    private void addLooseEnd(DirectCable.End end) {
+        Host host = end.host();
+        Element peer = end.port().through().flatMap(topology::find).orElseThrow();
+        String problem = peer.equals(host) ? " itself. Specify a switch or another host in through."
+                : ", but %s has no port for that cable. Add {network: %s, through: %s} to the ports of %1$s, or correct this port."
+                        .formatted(peer.name(), end.port().network(), host.id());
+        add(host, "ports", "Port %d of %s is cabled to %s%s".formatted(end.number(), host.name(), peer.name(), problem));
     }
 
     private void checkPatterns() {

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// A connection to a network.
 ///
-/// @param through the [Switch] it is plugged into; empty: not known
+/// @param through the [Switch] it is plugged into, or the [Host] at the other end of a [DirectCable]; empty: not known
 /// @param address `dhcp` for one that a server gives and may take away
 public record Port(ElementId network, Optional<ElementId> through, Optional<String> address) {
 

@@ -80,8 +80,8 @@ class ProblemsTest {
         "just text                               | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
         "<cib/>                                  | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
         "- a                                     | Line 1, column 1: This file is not a Quorate design. A design begins with the line 'quorate: 1'.",
-        "quorate: 8                              | Line 1, column 10: The file was created by a newer Quorate (format version 8; this release reads up to 7). Upgrade Quorate.",
-        "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 7.",
+        "quorate: 9                              | Line 1, column 10: The file was created by a newer Quorate (format version 9; this release reads up to 8). Upgrade Quorate.",
+        "quorate: -1                             | Line 1, column 10: The key quorate specifies the file format version. Expected a number up to 8.",
         "quorate: 1;design: a: b                 | Line 2, column 10: A key is not allowed here. If a value contains \": \", put it in quotes.",
         "quorate: 1;\tdesign: a                  | Line 2, column 1: YAML does not allow tabs for indentation. Use spaces.",
         "quorate: 1;design: {title: \"a          | Line 2, column 17: This quote is not closed on the same line. Add the closing quote.",
@@ -128,7 +128,7 @@ class ProblemsTest {
 
     @Test
     void make_the_file_unusable() {
-        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 8"));
+        UnusableFileException unusable = catchThrowableOfType(UnusableFileException.class, () -> DesignText.parse("a.yaml", "quorate: 9"));
         assertThat(unusable.file()).isEqualTo("a.yaml");
         assertThat(unusable.problems()).extracting(FileProblem::severity).containsOnly(Severity.ERROR);
     }

@@ -15,6 +15,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.DirectCabling;
 import org.quorate.model.edit.Edit;
 
 /// Adds to an edit everything that follows from it. The window does this for each edit, so no editor has to.
@@ -36,7 +37,8 @@ public final class Consequences {
         }
         Edit moved = NewSubnet.completed(done, before);
         Edit completed = changesAgent(before.topology(), edited.topology()) ? ofAgents(moved) : moved;
-        completed = completed.completed(RemotePlatforms::withoutEmptied).completed(SharedBmcPorts::follow);
+        completed = completed.completed(RemotePlatforms::withoutEmptied).completed((_, after) -> DirectCabling.withoutLooseEnds(after))
+                .completed(SharedBmcPorts::follow);
         completed = UnitAddresses.keptTogether(completed);
         completed = Naming.keptDescriptive(completed, changedConstraints(before.topology(), edited.topology(), isNew));
         Design followed = completed.apply(before);
