@@ -1,7 +1,6 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -10,10 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.layout.Box.Kind;
 
 /// Where boxes stand in a container after something has been put down in it: what was put down, and the others, which make
-/// room for it. A site or rack makes nobody move, it goes beside what it would lie on.
+/// room for it.
 ///
 /// @param places the footprint of each box that stands in the container then, absolute
 public record Landing(Map<BoxId, Rect> places) {
@@ -42,27 +42,30 @@ public record Landing(Map<BoxId, Rect> places) {
                         .sorted(Comparator.comparingDouble(placed -> placed.footprint().y())).toList();
         Map<BoxId, Rect> places = new LinkedHashMap<>();
         others.stream()
-                .filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || arrangement.isInSwitchRow(placed)
-                        || firm.test(placed))
+                .filter(placed -> placed.kind() == Kind.SWITCH || arrangement.isInSwitchRow(placed) || firm.test(placed))
                 .forEach(placed -> places.put(placed.id(), placed.footprint()));
         Rect inner = arrangement.inner(container);
         Room room = new Room(inner.x(), inner.y(), gap(moved, Sizes.HOST_GAP_X), gap(moved, Sizes.HOST_GAP_Y));
-        List<Rect> loose = others.stream().filter(placed -> !places.containsKey(placed.id())).map(Placed::footprint).toList();
+        List<Placed> yielding = others.stream().filter(placed -> !places.containsKey(placed.id())).toList();
+        List<Rect> loose = yielding.stream().map(Placed::footprint).toList();
+        List<Rect> containers = yielding.stream().filter(placed -> CONTAINERS.contains(placed.kind())).map(Placed::footprint).toList();
+        List<Rect> cards = yielding.stream().filter(placed -> !CONTAINERS.contains(placed.kind())).map(Placed::bounds).toList();
+        Map<BoxId, Rect> notes = new LinkedHashMap<>();
         for (Placed placed : moved) {
             Rect wanted = placed.footprint().moved(dx, dy);
+            List<Rect> taken = List.copyOf(places.values());
             if (!SOLID.contains(placed.kind())) {
-                places.put(placed.id(), wanted);
-            } else if (CONTAINERS.contains(placed.kind()) || joinsRow.test(placed)) {
-                List<Rect> taken = new ArrayList<>(places.values());
-                taken.addAll(loose);
-                places.put(placed.id(),
-                        joinsRow.test(placed) ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
+                notes.put(placed.id(), wanted);
+            } else if (joinsRow.test(placed)) {
+                places.put(placed.id(), SwitchRow.landing(wanted, around, room, Stream.concat(taken.stream(), loose.stream()).toList()));
+            } else if (CONTAINERS.contains(placed.kind())) {
+                places.put(placed.id(), room.dropped(wanted, taken, loose));
             } else {
-                places.put(placed.id(), room.near(moved.size() == 1 ? inLine(wanted, loose) : wanted, List.copyOf(places.values())));
+                places.put(placed.id(), room.dropped(moved.size() == 1 ? inLine(wanted, cards) : wanted, taken, containers));
             }
         }
-        others.stream().filter(placed -> !places.containsKey(placed.id()))
-                .forEach(placed -> places.put(placed.id(), below(placed.footprint(), places.values())));
+        yielding.forEach(placed -> places.put(placed.id(), room.givingWay(placed.footprint(), placed.kind(), places.values())));
+        places.putAll(notes);
         return new Landing(places);
     }
 
@@ -78,22 +81,10 @@ public record Landing(Map<BoxId, Rect> places) {
     }
 
     /// Put down on another one, it takes that one's place or, on its lower half, the place below it.
-    private static Rect inLine(Rect wanted, List<Rect> others) {
-        return others.stream().filter(other -> other.overlaps(wanted) && other.y() < wanted.y()).findFirst()
+    public static Rect inLine(Rect wanted, List<Rect> others) {
+        return others.stream().filter(other -> other.overlaps(wanted) && other.y() < wanted.y() && other.x() < wanted.centerX()).findFirst()
                 .map(other -> new Rect(other.x(), wanted.y() < other.centerY() ? other.y() : other.bottom() + Sizes.HOST_GAP_Y,
                         wanted.width(), wanted.height()))
                 .orElse(wanted);
-    }
-
-    private static Rect below(Rect box, Collection<Rect> taken) {
-        Rect place = box;
-        boolean clear = false;
-        while (!clear) {
-            Rect at = place;
-            double lowest = taken.stream().filter(at::overlaps).mapToDouble(Rect::bottom).max().orElse(Double.NaN);
-            clear = Double.isNaN(lowest);
-            place = clear ? at : at.moved(0, lowest + Sizes.HOST_GAP_Y - at.y());
-        }
-        return place;
     }
 }

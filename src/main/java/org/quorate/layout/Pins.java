@@ -1,8 +1,10 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
@@ -16,6 +18,7 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
 
     /// width to height that a rack with newcomers comes near to
     private static final double TOWER = 0.5;
+    private static final Set<Box.Kind> DROPPED = Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE, Box.Kind.QUORUM_DEVICE);
 
     Pins within(BoxId newContainer, Room newRoom) {
         return new Pins(diagram, seats, newContainer, newRoom);
@@ -49,6 +52,9 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
         }
         List<Laid> stored = boxes.stream().filter(laid -> stay(laid).isEmpty() && decided(laid).isPresent()).toList();
         List<Rect> wanted = stored.stream().map(laid -> new Child(laid, decided(laid).orElseThrow().x(), decided(laid).orElseThrow().y()).rect()).toList();
+        if (stored.size() == 1 && isShown() && isDropped(stored.getFirst(), wanted.getFirst(), children)) {
+            return around(stored.getFirst(), wanted.getFirst(), children);
+        }
         // Releases up to 0.3.0 stored positions for cards without ports and trunks.
         boolean haveGrown = stored.stream().flatMap(laid -> laid.box().all()).anyMatch(box -> !box.cabling().equals(Cabling.NONE));
         List<Rect> apart = staying.isEmpty() && haveGrown ? room.apart(wanted) : wanted;
@@ -56,6 +62,27 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
             put(stored.get(i), room.near(apart.get(i), rects(children)), children);
         }
         return children;
+    }
+
+    /// Whether a site, rack or host was put on free ground. A copy begins on its original, which makes no room for it.
+    private static boolean isDropped(Laid laid, Rect wanted, List<Child> others) {
+        return DROPPED.contains(laid.box().kind()) && others.stream().noneMatch(other -> other.x() < wanted.x() && other.y() < wanted.y()
+                && wanted.x() < other.right() - other.laid().box().cabling().margin() && wanted.y() < other.bottom());
+    }
+
+    /// Leaves a dropped box where it is. The others make room, unless they are locked.
+    private List<Child> around(Laid dropped, Rect wanted, List<Child> others) {
+        List<Child> children = new ArrayList<>(others.stream().filter(this::isLocked).toList());
+        List<Child> yielding = others.stream().filter(other -> !isLocked(other)).sorted(Comparator.comparingDouble(Child::y)).toList();
+        put(dropped, room.dropped(wanted, rects(children), rects(yielding)), children);
+        for (Child other : yielding) {
+            put(other.laid(), room.givingWay(other.rect(), other.laid().box().kind(), rects(children)), children);
+        }
+        return children;
+    }
+
+    private boolean isLocked(Child child) {
+        return spot(child.laid().box()).filter(Spot::locked).isPresent();
     }
 
     /// Those without one.

@@ -1,8 +1,10 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -120,6 +122,28 @@ record Room(double left, double top, double gapX, double gapY) {
         Rect inside = new Rect(Math.max(left, wanted.x()), Math.max(top, wanted.y()), wanted.width(), wanted.height());
         return taken.stream().noneMatch(inside::overlaps) ? inside
                 : free(inside, taken, place -> Math.hypot(place.x() - inside.x(), place.y() - inside.y()));
+    }
+
+    /// Returns where a dropped box stays. It yields only to firm boxes, and lines up with a neighbour that it merely grazes.
+    Rect dropped(Rect wanted, List<Rect> firm, List<Rect> neighbours) {
+        Rect place = near(wanted, firm);
+        Rect beside = near(place, Stream.concat(firm.stream(), neighbours.stream()).toList());
+        return Math.hypot(beside.x() - place.x(), beside.y() - place.y()) <= Sizes.SITE_GAP ? beside : place;
+    }
+
+    /// Moves a box out of the way of others. A card stays in its column. A site or rack goes right if that is shorter than down.
+    Rect givingWay(Rect box, Box.Kind kind, Collection<Rect> taken) {
+        boolean isPlace = kind == Box.Kind.SITE || kind == Box.Kind.RACK;
+        Rect place = box;
+        while (true) {
+            Optional<Rect> obstacle = taken.stream().filter(place::overlaps).reduce(Rect::union);
+            if (obstacle.isEmpty()) {
+                return place;
+            }
+            double across = obstacle.get().right() + gapX - place.x();
+            double down = obstacle.get().bottom() + gapY - place.y();
+            place = isPlace && across < down ? place.moved(across, 0) : place.moved(0, down);
+        }
     }
 
     /// The free place beside, above or below what is there that costs least.

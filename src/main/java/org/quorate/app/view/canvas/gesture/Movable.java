@@ -15,6 +15,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Landing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.layout.Sizes;
 import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
@@ -162,15 +163,28 @@ public final class Movable {
         return storing("Place", positions);
     }
 
-    /// Gives a new element the position where it was dropped, on the drawing or in a site; in a rack it is packed.
+    /// Gives a new element the position where it was dropped, unless that is the heading of a rack, which packs it.
     ///
     /// @param x as drawn, in world units
     public static Edit dropped(CanvasModel model, ElementId id, Optional<Placed> over, double x, double y) {
         Picture picture = model.layout();
         Optional<Placed> place = place(picture, over);
         Point stored = model.drawn().stored(x, y, id(place));
-        return place.filter(placed -> placed.kind() != Box.Kind.SITE).isPresent() ? Edit.of("Place", design -> design)
-                : at(picture, id, place, Snap.toGrid(stored.x()), Snap.toGrid(stored.y()));
+        Point corner = new Point(Snap.toGrid(stored.x()), Snap.toGrid(stored.y()));
+        if (place.isEmpty() || place.get().kind() == Box.Kind.SITE) {
+            return at(picture, id, place, corner.x(), corner.y());
+        }
+        Rect inner = picture.arrangement().inner(place.get().id());
+        if (place.get().isClosed() || stored.y() < inner.y()) {
+            return Edit.of("Place", design -> design);
+        }
+        // It joins the column of cards in which it is dropped.
+        List<Rect> column = picture.arrangement().children(place.get().id()).stream()
+                .filter(card -> hasPosition(card) && !picture.arrangement().isInSwitchRow(card)).map(Placed::bounds)
+                .filter(card -> card.x() - Sizes.GUTTER <= stored.x() && stored.x() < card.right()).toList();
+        double left = !column.isEmpty() ? column.getFirst().x() : stored.x() < inner.x() + Sizes.HOST_WIDTH ? inner.x() : corner.x();
+        Rect inLine = Landing.inLine(new Rect(left, corner.y(), Sizes.HOST_WIDTH, 1), column);
+        return at(picture, id, place, inLine.x(), inLine.y());
     }
 
     private static Map<ElementId, Point> siblings(Picture picture, Optional<Placed> container) {

@@ -26,7 +26,7 @@ public final class PaletteGesture implements Gesture {
     private static final Set<PaletteItem> MOUNTED = EnumSet.of(PaletteItem.CLUSTER_NODE, PaletteItem.REMOTE_NODE, PaletteItem.HOST,
             PaletteItem.PDU, PaletteItem.SWITCH, PaletteItem.STORAGE);
 
-    /// the items that stay where they are dropped on the canvas or in a site
+    /// the items that stay where they are dropped on the canvas, in a site or in a rack
     private static final Set<PaletteItem> FREE = EnumSet.of(PaletteItem.SITE, PaletteItem.RACK, PaletteItem.STORAGE, PaletteItem.CLUSTER_NODE,
             PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.QUORUM_DEVICE);
 
@@ -131,9 +131,10 @@ public final class PaletteGesture implements Gesture {
         added.run();
     }
 
-    /// In a rack or machine the newcomer is packed; on the canvas and in a site it stays where it was dropped.
+    /// In a machine the newcomer is packed; elsewhere it stays where it was dropped.
     private OwnStep commit(Offer offer, Optional<Placed> over, Pointer pointer) {
-        boolean stays = item == PaletteItem.NOTE || FREE.contains(item) && (over.isEmpty() || over.get().kind() == Box.Kind.SITE);
+        boolean stays = item == PaletteItem.NOTE || FREE.contains(item) && (over.isEmpty() || over.get().kind() == Box.Kind.SITE
+                || (MOUNTED.contains(item) && over.get().kind() == Box.Kind.RACK));
         Optional<Placed> container = item == PaletteItem.NOTE ? Optional.empty() : over;
         double x = model.viewport().worldX(pointer.x());
         double y = model.viewport().worldY(pointer.y());

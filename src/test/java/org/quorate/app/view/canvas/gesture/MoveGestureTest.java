@@ -167,11 +167,22 @@ class MoveGestureTest {
     }
 
     @Test
-    void a_rack_goes_beside_what_it_would_lie_on() {
+    void aRackThatGrazesItsNeighbourGoesBesideIt() {
         Rect other = bench.bounds(rackB);
-        bench.drop(bench.on(rackA), Bench.moved(bench.on(rackA), 150, 20));
+        bench.drop(bench.on(rackA), Bench.moved(bench.on(rackA), 40, 20));
         assertThat(bench.bounds(rackB)).isEqualTo(other);
         assertThat(bench.bounds(rackA).overlaps(other)).isFalse();
+    }
+
+    @Test
+    void aRackMakesRoomForOneThatIsDroppedOnIt() {
+        Rect from = bench.bounds(rackA);
+        Rect other = bench.bounds(rackB);
+
+        bench.drop(bench.on(rackA), Bench.with(Bench.moved(bench.on(rackA), 150, 0), false, true, false));
+
+        assertThat(bench.bounds(rackA)).isEqualTo(from.moved(150, 0));
+        assertThat(bench.bounds(rackB)).isEqualTo(other.moved(150, 0));
     }
 
     @Test
