@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.Topology;
 
 /// One way for a flow: from one attachment of the source to one attachment of a destination.
 public final class NetworkPath {
@@ -19,6 +21,11 @@ public final class NetworkPath {
 
         public Optional<ElementId> network() {
             return attachment.map(Attachment::network);
+        }
+
+        /// Returns the site where its traffic enters the network. Its own cable may have carried it there from another site.
+        Optional<ElementId> entrySite(Topology topology) {
+            return attachment.flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device)).or(endpoint::site);
         }
 
         Stream<String> names() {

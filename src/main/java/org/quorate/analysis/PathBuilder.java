@@ -158,7 +158,7 @@ final class PathBuilder {
         }
     }
 
-    /// Adds the direct links between the sites of the ends, or else their cables, or else a chain of links.
+    /// Adds the direct links between the sites of the ends, or else their cables, or else a chain through other sites.
     private void addSiteLinks(SwitchGraph switches, SiteGraph sites, int index) {
         Optional<ElementId> first = site(from);
         Optional<ElementId> last = site(to);
@@ -177,7 +177,8 @@ final class PathBuilder {
         if (mayUseOtherNetworks && segment.filter(each -> each.chain(_ -> true).isEmpty()).isPresent()) {
             segment = sites.between(first.get(), last.get(), List.of());
         }
-        segment.ifPresentOrElse(links -> segments.add(index, links), () -> assume(Kind.NO_SITE_LINK, pair(first.get(), last.get())));
+        segment.or(() -> sites.overLinksAndCables(first.get(), last.get(), networks))
+                .ifPresentOrElse(links -> segments.add(index, links), () -> assume(Kind.NO_SITE_LINK, pair(first.get(), last.get())));
     }
 
     /// A port on a switch in another site needs the links between the two sites.
@@ -193,9 +194,8 @@ final class PathBuilder {
         return end.attachment().flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device));
     }
 
-    /// Returns the site where the traffic of an end enters the network. Its own cable may have carried it there from another site.
     private Optional<ElementId> site(End end) {
-        return siteOfSwitch(end).or(end.endpoint()::site);
+        return end.entrySite(topology);
     }
 
     private String pair(ElementId one, ElementId other) {
