@@ -13,8 +13,10 @@ import org.quorate.advice.Advisor;
 import org.quorate.advice.Plan;
 import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
+import org.quorate.advice.SiteLinkAnswers;
 import org.quorate.advice.Weakness;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MissingSiteLinks.Pair;
 import org.quorate.cli.output.AdviceText;
 import org.quorate.cli.output.Display;
 import org.quorate.cli.output.Streams;
@@ -26,10 +28,18 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
+import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Waiving;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.MissingFact;
+import org.quorate.text.Count;
+import org.quorate.text.Groups;
 
 /// Offers the advisor's proposals in `quorate fix`: first the plan for the goals, and later the advice for findings about failures.
 final class AdviceQuestions {
@@ -39,6 +49,7 @@ final class AdviceQuestions {
     private final Checker checker;
     private final TextOutput text;
     private final List<Weakness> skipped = new ArrayList<>();
+    private final Set<Pair> skippedLinks = new HashSet<>();
     private final Set<FindingId> asked = new HashSet<>();
 
     AdviceQuestions(Streams streams, AskingDecision asking, Checker checker) {
@@ -48,9 +59,42 @@ final class AdviceQuestions {
         text = new TextOutput(streams.err(), Display.PLAIN);
     }
 
+    /// Asks about the site links that the goals need, and then about the plan. A plan can need more links, and a new link can fail.
+    Design askAboutGoals(Design start) {
+        Design planned = askAboutPlan(askAboutSiteLinks(start));
+        Design linked = askAboutSiteLinks(planned);
+        return linked.equals(planned) ? planned : askAboutGoals(linked);
+    }
+
+    /// Asks once about each link. An answer can settle the other questions, so the goals are checked again after each.
+    private Design askAboutSiteLinks(Design design) {
+        if (asking.hasEnded() || design.topology().all(Site.class).count() < 2) {
+            return design;
+        }
+        DesignCheck check = DesignCheck.of(checker, design);
+        List<Assumption> open = AlikeConditions.openIn(check.goals().cells()).stream()
+                .filter(alike -> alike.fact() == MissingFact.SITE_LINKS).flatMap(alike -> alike.all().stream()).toList();
+        for (List<Assumption> ofSite : Groups.of(open, Assumption::object)) {
+            List<Pair> links = SiteLinkAnswers.of(check.facts(), ofSite.getFirst().object().orElseThrow());
+            if (asking.hasEnded() || skippedLinks.containsAll(links)) {
+                continue;
+            }
+            List<Fix> choices = links.stream().map(SiteLinkAnswers::edit).map(edit -> new Fix(edit.label(), edit, false)).toList();
+            String question = "The goals are met only if %s. %s".formatted(new AlikeConditions(ofSite).clause(),
+                    Count.form(choices.size(), "Does this link exist?", "Does one of these links exist?"));
+            Optional<Fix> chosen = asking.ask(GoalMiss.RULE + " " + question, choices, _ -> List.of(),
+                    reason -> List.of(ofSite.getFirst().acceptance(reason, "", Optional.empty())));
+            if (chosen.isPresent()) {
+                return askAboutSiteLinks(applied(GoalMiss.RULE, chosen, design));
+            }
+            skippedLinks.addAll(links);
+        }
+        return design;
+    }
+
     /// Asks about each weakness that has not been skipped. The rest of a plan needs its earlier advice, so it is sought again after
     /// any other answer.
-    Design askAboutGoals(Design start) {
+    private Design askAboutPlan(Design start) {
         Design design = start;
         List<PlanStep> taken = new ArrayList<>();
         boolean isInterrupted = false;

@@ -33,12 +33,18 @@ final class AskingDecision implements Fixer.Decision {
 
     @Override
     public Optional<Fix> on(Finding finding, Function<Fix, List<Price>> prices) {
-        streams.err().println(Terminal.line(finding.rule() + " " + finding.message()));
-        for (int i = 0; i < finding.fixes().size(); i++) {
-            streams.err().printf("  %d  %s\n", i + 1, Terminal.line(finding.fixes().get(i).label()));
-            prices.apply(finding.fixes().get(i)).forEach(price -> streams.err().println("     " + Terminal.line(price.line())));
+        return ask(finding.rule() + " " + finding.message(), finding.fixes(), prices,
+                reason -> Waiving.waivers(finding, reason, "", Optional.empty()));
+    }
+
+    /// Lists some fixes below a question, and reads the choice.
+    Optional<Fix> ask(String question, List<Fix> fixes, Function<Fix, List<Price>> prices, Function<String, List<Settings.Waiver>> waivers) {
+        streams.err().println(Terminal.line(question));
+        for (int i = 0; i < fixes.size(); i++) {
+            streams.err().printf("  %d  %s\n", i + 1, Terminal.line(fixes.get(i).label()));
+            prices.apply(fixes.get(i)).forEach(price -> streams.err().println("     " + Terminal.line(price.line())));
         }
-        return choose(finding.fixes(), reason -> Waiving.waivers(finding, reason, "", Optional.empty()));
+        return choose(fixes, waivers);
     }
 
     /// Whether the input has ended, so that further questions get no answer.

@@ -21,7 +21,7 @@ public enum MissingFact {
     SWITCHES("switches"),
     /// The uplinks of a switch.
     UPLINKS("uplinks"),
-    /// The links of a site that has none, while other sites have some.
+    /// The link between two sites with switches, or the links of a site that has none while other sites have some.
     SITE_LINKS("site links"),
     /// Whether a site that cables join to another has its own gateway.
     GATEWAY("gateway"),

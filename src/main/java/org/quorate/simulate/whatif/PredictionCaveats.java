@@ -16,6 +16,7 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Platform;
@@ -47,7 +48,7 @@ public final class PredictionCaveats {
     /// Returns each assumption of some outcomes once.
     static Stream<Gap> in(Facts facts, List<Outcome> outcomes) {
         return Stream.of(ObjectGap.merged(Stream.concat(ofMachines(facts), outcomes.stream().flatMap(each -> ofObjects(facts, each)))),
-                PathCaveats.ofInterfaces(facts, moved(facts, outcomes)),
+                PathCaveats.ofInterfaces(facts, moved(facts, outcomes)), MissingSiteLinks.of(facts).gap().stream(),
                 outcomes.stream().flatMap(each -> ofCluster(facts, each)).distinct()).flatMap(gaps -> gaps);
     }
 

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Flow;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SharedVolume;
@@ -125,10 +126,13 @@ final class PossibleDependencies {
         }
     }
 
-    /// A site without a link can be reached through any other site, if the design has links at all.
+    /// A site without a link can be reached through any other site, if the design has or lacks links at all. A site that lacks a
+    /// particular link already has a condition.
     private void addSiteLinks() {
         List<SiteLink> links = topology.all(SiteLink.class).toList();
-        for (Site site : links.isEmpty() ? List.<Site>of() : topology.all(Site.class).toList()) {
+        List<Site> lacking = MissingSiteLinks.of(facts).all().stream().flatMap(pair -> Stream.of(pair.first(), pair.second())).toList();
+        List<Site> others = topology.all(Site.class).filter(site -> !lacking.contains(site)).toList();
+        for (Site site : links.isEmpty() && lacking.isEmpty() ? List.<Site>of() : others) {
             Set<ElementId> cabled = SiteCables.of(topology).joinedTo(site.id());
             if (links.stream().noneMatch(link -> cabled.contains(link.from()) || cabled.contains(link.to()))) {
                 add(MissingFact.SITE_LINKS, site, joined(ids(Site.class, other -> !other.equals(site)), ids(SiteLink.class)), whole(site));

@@ -9,7 +9,11 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
 import org.quorate.analysis.addresses.NodeInterfaces;
 import org.quorate.analysis.addresses.Presence;
 import org.quorate.analysis.storage.Mirrors;
@@ -28,7 +32,7 @@ import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.sweep.DataRisks;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Finds what a recovery needs from its new node, and the design does not state: disks and data, a path to them, interfaces and memory.
+/// Finds what a recovery needs from its new node, and the design does not state: disks and data, paths, interfaces and memory.
 /// These facts depend on no failed object, so [WorstCases] does not cover them.
 record RecoveryConditions(SearchContext context, FailureKind kind) {
 
@@ -36,6 +40,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
     List<Assumption> of(GoalService service, List<GoalTrial> trials) {
         List<GoalTrial> recoveries = trials.stream().filter(trial -> trial.effect().downtime().isPresent()).toList();
         List<Assumption> conditions = interfaces(service, recoveries);
+        conditions.addAll(siteLinks(service, trials));
         if (recoveries.isEmpty()) {
             return conditions.stream().distinct().toList();
         }
@@ -53,6 +58,15 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         }
         conditions.addAll(sizes(service));
         return conditions.stream().distinct().toList();
+    }
+
+    /// The second site of a pair is the object of its condition.
+    private List<Assumption> siteLinks(GoalService service, List<GoalTrial> trials) {
+        Stream<Outage> outages = trials.stream().map(GoalTrial::failure).distinct().map(each -> facts().faultTree().outage(each.parts()));
+        return MissingSiteLinks.of(facts()).neededBy(user -> needs(service, user), new Lazy<>(outages::toList), kind != FailureKind.CRASH)
+                .stream().map(pair -> new Assumption(MissingFact.SITE_LINKS, Optional.of(Part.of(pair.second().id())),
+                        pair.second().name(), List.of(kind), List.of(), "a link joins " + pair.names(), Optional.empty()))
+                .toList();
     }
 
     private List<Assumption> data(GoalService service, List<GoalTrial> recoveries) {

@@ -8,7 +8,9 @@ import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.layout.VBox;
+import org.quorate.advice.SiteLinkAnswers;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.form.Forms;
@@ -16,8 +18,6 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Settings;
-import org.quorate.model.Site;
-import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
@@ -133,11 +133,9 @@ public final class Answers {
     }
 
     private void addSiteLinks(VBox card, ElementId site) {
-        Topology topology = session.design().topology();
-        for (Site other : topology.all(Site.class).filter(each -> !each.id().equals(site)).toList()) {
-            String label = "Link %s to %s".formatted(topology.find(site).orElseThrow().name(), other.name());
-            Edit edit = Edit.of(label, design -> NewAnswers.link(design, site, other.id()));
-            card.getChildren().add(AnswerCard.link("answer-link-" + other.name(), label, () -> session.commit(edit)));
+        for (MissingSiteLinks.Pair pair : SiteLinkAnswers.of(session.facts(), site)) {
+            Edit edit = SiteLinkAnswers.edit(pair);
+            card.getChildren().add(AnswerCard.link("answer-link-" + pair.first().name(), edit.label(), () -> session.commit(edit)));
         }
     }
 

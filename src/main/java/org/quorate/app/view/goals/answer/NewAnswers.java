@@ -90,7 +90,7 @@ record NewAnswers(Design design, Facts facts) {
         return new Creation("New site, linked to each site", edit, site.id());
     }
 
-    static Design link(Design design, ElementId from, ElementId to) {
+    private static Design link(Design design, ElementId from, ElementId to) {
         return Linking.of(design, Facts.of(design.topology()), from, to).choices().getFirst().edit().apply(design);
     }
 }
