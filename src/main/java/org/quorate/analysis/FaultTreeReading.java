@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.FaultTree.Needs;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -124,7 +125,9 @@ final class FaultTreeReading {
         for (int i = 0; i < machine.ports().size(); i++) {
             Port port = machine.ports().get(i);
             List<Part> switches = PortSwitches.candidates(facts, machine.id(), port).stream().map(Part::of).toList();
-            needs.put(Part.port(machine.id(), i + 1), new Needs(path(port), switches.size() > 1 ? List.of(switches) : List.of()));
+            List<Part> inputs = new ArrayList<>(path(port));
+            DirectCable.at(topology, machine.id(), i + 1).ifPresent(cable -> inputs.add(Part.port(cable.farFrom(machine.id()))));
+            needs.put(Part.port(machine.id(), i + 1), new Needs(inputs, switches.size() > 1 ? List.of(switches) : List.of()));
         }
     }
 

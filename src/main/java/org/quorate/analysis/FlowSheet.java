@@ -40,13 +40,13 @@ public final class FlowSheet {
     /// Returns the networks on which a flow is known to arrive. Only storage uses several at once.
     public Set<ElementId> networks(Flow flow) {
         Set<ElementId> networks = new LinkedHashSet<>();
-        flow.destinations().forEach(destination -> Routes.pairs(flow.purpose(), flow.source(), narrowed(destination),
+        flow.destinations().forEach(destination -> facts.routes().pairs(flow.purpose(), flow.source(), narrowed(destination),
                 (_, to) -> to.network().ifPresent(networks::add)));
         return networks.size() == 1 || flow.purpose() == Purpose.STORAGE || flow.purpose() == Purpose.SBD ? networks : Set.of();
     }
 
     private void add(Flow flow, Endpoint destination, Set<Row> rows) {
-        Routes.pairs(flow.purpose(), flow.source(), narrowed(destination), (from, to) -> {
+        facts.routes().pairs(flow.purpose(), flow.source(), narrowed(destination), (from, to) -> {
             Optional<Network> network = facts.topology().find(to.network(), Network.class);
             String source = sourceAddress(flow, from, network).orElse("");
             String address = address(to).map(FlowSheet::withoutPrefix).orElse("");

@@ -1,6 +1,8 @@
 package org.quorate.analysis;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteCable;
@@ -20,7 +22,7 @@ public record Part(ElementId element, Aspect aspect, int number) {
         CONTROLLER("bmc"),
         /// a power supply of a host, switch or storage
         SUPPLY("psu"),
-        /// a machine's connection to a network
+        /// a machine's connection to a network. The first port of a [DirectCable] stands for that cable
         PORT("port"),
         /// a corosync link at a cluster node's end
         LINK("link"),
@@ -63,6 +65,10 @@ public record Part(ElementId element, Aspect aspect, int number) {
         return new Part(machine, Aspect.PORT, number);
     }
 
+    static Part port(DirectCable.End end) {
+        return port(end.host().id(), end.number());
+    }
+
     public static Part link(ElementId node, int number) {
         return new Part(node, Aspect.LINK, number);
     }
@@ -100,7 +106,22 @@ public record Part(ElementId element, Aspect aspect, int number) {
     /// Returns its name without the type of its object: `n1/psu2`, `cable:sw-1/sw-3`.
     public String nameIn(Topology topology) {
         String own = topology.find(element).map(Element::name).orElse(element.value()) + suffix();
-        return aspect == Aspect.CABLE ? SiteCables.of(topology).find(element, number).map(SiteCable::name).orElse(own) : own;
+        return cableName(topology).orElse(own);
+    }
+
+    Optional<DirectCable> directCableIn(Topology topology) {
+        return aspect == Aspect.PORT ? DirectCable.at(topology, element, number) : Optional.empty();
+    }
+
+    /// Empty: it is no cable.
+    public Optional<String> cableName(Topology topology) {
+        return aspect == Aspect.CABLE ? SiteCables.of(topology).find(element, number).map(SiteCable::name)
+                : isDirectCable(topology) ? directCableIn(topology).map(cable -> cable.name(topology)) : Optional.empty();
+    }
+
+    /// Whether it is the port that stands for a direct cable.
+    public boolean isDirectCable(Topology topology) {
+        return directCableIn(topology).filter(cable -> equals(port(cable.first()))).isPresent();
     }
 
     /// Paths look up many parts, and the quick compiler does not inline a record's generated `equals` and `hashCode`.

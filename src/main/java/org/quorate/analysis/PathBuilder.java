@@ -9,6 +9,7 @@ import org.quorate.analysis.NetworkPath.End;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.analysis.SwitchGraph.Exit;
 import org.quorate.analysis.SwitchGraph.Trip;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.PlaceTree;
@@ -46,6 +47,14 @@ final class PathBuilder {
     NetworkPath build(SwitchGraph switches, SiteGraph sites) {
         if (staysInHost()) {
             return new NetworkPath(from, to, virtualParts(from), segments, virtualParts(to).reversed(), blocking, assumptions);
+        }
+        DirectPaths direct = new DirectPaths(topology);
+        Optional<DirectCable> cable = direct.cable(from).or(() -> direct.cable(to));
+        if (cable.isPresent()) {
+            if (!direct.canJoin(from, to)) {
+                blocking.add(Part.of(cable.get().network()));
+            }
+            return new NetworkPath(from, to, direct.parts(from), segments, direct.parts(to).reversed(), blocking, assumptions);
         }
         addCableToOtherSite(sites, from);
         if (isRouted()) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.quorate.analysis.NetworkPath.End;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 
@@ -16,10 +17,12 @@ public final class Routes {
     private final Facts facts;
     private final SiteGraph sites;
     private final SwitchGraph switches;
+    private final DirectPaths direct;
     private final Lazy<Boolean> mayBeCut = new Lazy<>(this::lacksANetwork);
 
     Routes(Facts facts) {
         this.facts = facts;
+        direct = new DirectPaths(facts.topology());
         sites = new SiteGraph(facts.topology());
         switches = new SwitchGraph(facts.topology(), sites);
     }
@@ -36,7 +39,7 @@ public final class Routes {
         return route(flow, endpoint -> facts.endpoints().placed(endpoint, placement), true);
     }
 
-    /// Whether a port is on a switch without its network, or uplinks or site links divide a network.
+    /// Whether a port is on a switch without its network, or uplinks, site links or direct cables divide a network.
     public boolean mayBeCutWithoutFailure() {
         return mayBeCut.get();
     }
@@ -50,7 +53,8 @@ public final class Routes {
     }
 
     private boolean lacksANetwork() {
-        return !WrongPort.in(facts.topology()).isEmpty() || facts.topology().all(Network.class).map(Network::id)
+        return !WrongPort.in(facts.topology()).isEmpty() || !DirectCable.all(facts.topology()).isEmpty()
+                || facts.topology().all(Network.class).map(Network::id)
                 .anyMatch(network -> sites.divides(network) || (switches.hasUplinks() && switches.divides(network)));
     }
 
@@ -65,18 +69,31 @@ public final class Routes {
     }
 
     /// Pairs the attachments on common networks. Without a common network, any pair serves.
-    static void pairs(Flow.Purpose purpose, Endpoint source, Endpoint destination, BiConsumer<End, End> pair) {
+    /// A direct cable that leads elsewhere is paired only if no other pair is left.
+    void pairs(Flow.Purpose purpose, Endpoint source, Endpoint destination, BiConsumer<End, End> pair) {
         boolean usesPorts = !destination.attachments().isEmpty() || purpose.isRoutedByDefault();
         List<End> sources = usesPorts ? ends(source) : List.of(new End(source, Optional.empty()));
         List<End> destinations = ends(destination);
         boolean shareNetwork = sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> to.network().equals(from.network())));
-        for (End from : sources) {
-            for (End to : destinations) {
-                if (!shareNetwork || from.network().equals(to.network())) {
-                    pair.accept(from, to);
-                }
-            }
+        List<End> starts = shareNetwork ? sources : routable(purpose, sources);
+        List<End> targets = shareNetwork ? destinations : routable(purpose, destinations);
+        List<List<End>> all = new ArrayList<>();
+        for (End from : starts) {
+            targets.stream().filter(to -> !shareNetwork || from.network().equals(to.network())).forEach(to -> all.add(List.of(from, to)));
         }
+        List<List<End>> joined = all.stream().filter(ends -> direct.canJoin(ends.getFirst(), ends.getLast())).toList();
+        (joined.isEmpty() ? all : joined).forEach(ends -> pair.accept(ends.getFirst(), ends.getLast()));
+    }
+
+    /// A direct cable leads to no router. A host that lists only such cables has another port, unless the flow is bound to those.
+    private List<End> routable(Flow.Purpose purpose, List<End> ends) {
+        if (!ends.stream().allMatch(end -> direct.cable(end).isPresent())) {
+            return ends;
+        }
+        Endpoint endpoint = ends.getFirst().endpoint();
+        boolean isBound = purpose == Flow.Purpose.MEMBERSHIP || endpoint.host().isEmpty()
+                || endpoint.address().flatMap(address -> facts.endpoints().network(endpoint, address)).isPresent();
+        return isBound ? ends : List.of(new End(endpoint, Optional.empty()));
     }
 
     private static List<End> ends(Endpoint endpoint) {

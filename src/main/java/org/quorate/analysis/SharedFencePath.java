@@ -83,7 +83,8 @@ final class SharedFencePath {
 
     /// Empty: any of several switches may be used.
     private Optional<ElementId> carrier(Attachment attachment) {
-        return attachment.through().or(() -> onlyCarriers.computeIfAbsent(attachment.network(), this::onlyCarrier));
+        return attachment.through().filter(id -> facts.topology().find(id, Switch.class).isPresent())
+                .or(() -> onlyCarriers.computeIfAbsent(attachment.network(), this::onlyCarrier));
     }
 
     private Optional<ElementId> onlyCarrier(ElementId network) {

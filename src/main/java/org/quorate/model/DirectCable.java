@@ -77,6 +77,35 @@ public record DirectCable(End first, End second, ElementId network) {
         return List.of(first, second);
     }
 
+    /// Returns `between node1 and node2`, and the port if the hosts have several cables.
+    public String phrase() {
+        String hosts = "between %s and %s".formatted(first.host().name(), second.host().name());
+        return parallel().size() == 1 ? hosts : "%s (port %d of %s)".formatted(hosts, first.number(), first.host().name());
+    }
+
+    private List<Port> parallel() {
+        return first.host().ports().stream().filter(port -> port.through().equals(first.port().through())).toList();
+    }
+
+    /// Returns its name in events: `cable:node1/node2`. Beside other cables between these hosts, the name ends with its network and
+    /// then, if necessary, with the number of its first port.
+    public String name(Topology topology) {
+        return names(topology).getFirst();
+    }
+
+    /// Returns its name with the hosts in either order, and the longer names.
+    public List<String> names(Topology topology) {
+        List<Port> parallel = parallel();
+        String inNetwork = "/" + topology.find(network).map(Element::name).orElse(network.value());
+        List<String> suffixes = List.of("", inNetwork, inNetwork + "/" + first.number());
+        int ambiguous = parallel.size() == 1 ? 0 : parallel.stream().filter(port -> port.network().equals(network)).count() == 1 ? 1 : 2;
+        List<String> names = new ArrayList<>();
+        for (String suffix : suffixes.subList(ambiguous, suffixes.size())) {
+            ends().forEach(end -> names.add(SiteCable.PREFIX + end.host().name() + "/" + farFrom(end.host().id()).host().name() + suffix));
+        }
+        return names;
+    }
+
     /// Returns the end that is not at this host.
     public End farFrom(ElementId host) {
         return first.host().id().equals(host) ? second : first;

@@ -14,6 +14,7 @@ import org.quorate.analysis.Resources;
 import org.quorate.analysis.Unreachable;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
@@ -162,7 +163,9 @@ final class FailureInjection {
             case CONTROLLER -> Deed.byHand("Unplug the BMC of %s.".formatted(name));
             case API -> Deed.byHand("Block access to the cloud API on all cluster nodes.");
             case SUPPLY -> Deed.byHand("Unplug power cord %d of %s.".formatted(part.number(), name));
-            case PORT -> Deed.byHand("Unplug port %d of %s.".formatted(part.number(), name));
+            case PORT -> Deed.byHand(DirectCable.at(review.design().topology(), part.element(), part.number())
+                    .map(cable -> "Unplug the cable %s.".formatted(cable.phrase()))
+                    .orElse("Unplug port %d of %s.".formatted(part.number(), name)));
             case CABLE -> Deed.byHand("Unplug the cable between %s.".formatted(
                     SiteCables.of(review.design().topology()).find(part.element(), part.number()).map(SiteCable::ends)
                             .orElse("the sites")));

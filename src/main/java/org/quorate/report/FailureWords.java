@@ -66,7 +66,7 @@ final class FailureWords {
         }
         Part part = failure.parts().getFirst();
         return switch (part.aspect()) {
-            case PORT -> new Noun("port", "ports");
+            case PORT -> part.isDirectCable(review.design().topology()) ? new Noun("cable", "direct cables") : new Noun("port", "ports");
             case SUPPLY -> new Noun("power supply", "power supplies");
             case CONTROLLER -> noun(Term.CONTROLLER);
             case CABLE -> new Noun("cable", "cables between sites");

@@ -1,12 +1,15 @@
 package org.quorate.analysis.addresses;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
@@ -36,8 +39,12 @@ public record PortBond(List<Optional<ElementId>> switches, boolean isDeclared) {
     /// Returns the ports that predictions use for the first Corosync link of a node. Those of a VM include the ports of its host.
     public static PortBond ofFirstLink(Facts facts, Node node, Network network) {
         List<Attachment> ends = facts.flows().membership(node, node).getFirst().source().attachments();
-        return new PortBond(ends.stream().filter(end -> end.network().equals(network.id())).map(Attachment::through).toList(),
-                network.bonded());
+        List<Optional<ElementId>> peers = ends.stream().filter(end -> end.network().equals(network.id())).map(Attachment::through).toList();
+        // Direct cables use no switch, and only those to one host can replace each other.
+        OptionalInt fewestCables = peers.stream().filter(peer -> facts.topology().find(peer, Host.class).isPresent())
+                .mapToInt(peer -> Collections.frequency(peers, peer)).min();
+        return fewestCables.isEmpty() ? new PortBond(peers, network.bonded())
+                : new PortBond(Collections.nCopies(fewestCables.getAsInt(), Optional.empty()), false);
     }
 
     public boolean exists() {

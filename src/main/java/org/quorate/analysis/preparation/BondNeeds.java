@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.addresses.PortBond;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
@@ -22,7 +23,10 @@ record BondNeeds(Topology topology) {
         }
         for (Network network : topology.all(Network.class).toList()) {
             List<Port> ports = Ports.on(host, network.id());
-            if (!ports.isEmpty() && PortBond.of(ports, network).isCertain()) {
+            long peers = ports.stream().filter(port -> DirectCable.isIn(topology, port)).map(Port::through).distinct().count();
+            if (peers > 1) {
+                needs.add(new Need.ManualCheck("a route or broadcast bond to each host of the mesh " + network.name()));
+            } else if (!ports.isEmpty() && PortBond.of(ports, network).isCertain()) {
                 needs.add(need(network, ports));
             }
         }

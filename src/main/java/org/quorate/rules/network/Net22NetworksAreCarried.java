@@ -16,6 +16,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Network;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.rules.BuiltInRule;
@@ -25,7 +26,7 @@ import org.quorate.rules.RequiredInputs;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Reports switches and site links that lack a network which a port or a flow needs.
+/// Reports switches and site links that lack a network which a port or a flow needs, and direct cables that lead elsewhere.
 final class Net22NetworksAreCarried extends BuiltInRule {
 
     private static final int NAMED = 3;
@@ -48,7 +49,7 @@ final class Net22NetworksAreCarried extends BuiltInRule {
                         .map(each -> withImpact(facts, ofTransit(facts, each.getKey(), each.getValue()), each.getValue())));
     }
 
-    /// Returns the flows that have no path, by the first switch or site link that cuts them.
+    /// Returns the flows that have no path, by the first switch, site link or network of direct cables that cuts them.
     private static Map<ElementId, List<Flow>> cutFlows(Facts facts) {
         Outage healthy = facts.faultTree().outage(List.of());
         Map<ElementId, List<Flow>> cut = new LinkedHashMap<>();
@@ -70,6 +71,10 @@ final class Net22NetworksAreCarried extends BuiltInRule {
 
     private static Problem ofTransit(Facts facts, ElementId id, List<Flow> flows) {
         Element part = facts.topology().find(id).orElseThrow();
+        if (part instanceof Network) {
+            return Problem.of("Network %s has direct cables, which carry only the traffic between their two hosts.".formatted(part.name()), id)
+                    .withCase("direct");
+        }
         List<String> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())
                 .flatMap(path -> path.to().network().filter(network -> !carries(part, network)).or(path.from()::network).stream())
                 .distinct().flatMap(network -> facts.topology().find(network).stream()).map(Element::name).toList();

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Bundle;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -93,7 +94,8 @@ public final class FailureList {
     ///
     /// @param wide whether ports, power supplies, whole networks and Corosync links are among them
     public List<Event> combinable(boolean wide) {
-        return failing(part -> wide || !(isLogical(part) || part.aspect() == Part.Aspect.PORT || part.aspect() == Part.Aspect.SUPPLY));
+        return failing(part -> wide || !(isLogical(part) || part.aspect() == Part.Aspect.PORT || part.aspect() == Part.Aspect.SUPPLY)
+                || part.isDirectCable(facts.topology()));
     }
 
     /// Returns the parts that fail or crash in some events.
@@ -106,9 +108,10 @@ public final class FailureList {
         }).toList();
     }
 
-    /// A virtual port has none.
+    /// A virtual port has none. A direct cable fails once, not at each end.
     private boolean hasCable(Part port) {
-        return facts.topology().find(port.element(), VirtualMachine.class).isEmpty();
+        boolean isDirect = DirectCable.at(facts.topology(), port.element(), port.number()).isPresent();
+        return isDirect ? port.isDirectCable(facts.topology()) : facts.topology().find(port.element(), VirtualMachine.class).isEmpty();
     }
 
     private boolean isLogical(Part part) {

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Unreachable;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
@@ -72,7 +73,8 @@ final class EventPhrases {
             case WHOLE, API -> name;
             case CONTROLLER -> "the BMC of " + name;
             case SUPPLY -> "power supply %d of %s".formatted(part.number(), name);
-            case PORT -> "network port %d of %s".formatted(part.number(), name);
+            case PORT -> DirectCable.at(topology, part.element(), part.number()).filter(_ -> part.isDirectCable(topology))
+                    .map(cable -> "the cable " + cable.phrase()).orElse("network port %d of %s".formatted(part.number(), name));
             case LINK -> "Corosync link %d of %s".formatted(part.number(), name);
             case CABLE -> "the cable between " + SiteCables.of(topology).find(part.element(), part.number()).map(SiteCable::ends).orElse("two sites");
             case GATEWAY -> "the gateway of " + name;

@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Similar;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -38,9 +39,9 @@ final class PartWords {
         if (whole.isPresent()) {
             return whole.get();
         }
-        Optional<Part> betweenSites = betweenSites(name);
-        if (betweenSites.isPresent()) {
-            return betweenSites.get();
+        Optional<Part> connection = betweenSites(name).or(() -> directCable(name));
+        if (connection.isPresent()) {
+            return connection.get();
         }
         Matcher suffix = SUFFIX.matcher(name);
         Optional<Part> part = Optional.empty();
@@ -60,6 +61,11 @@ final class PartWords {
         SiteCables cables = SiteCables.of(facts.topology());
         return cables.all().stream().filter(cable -> cable.isCalled(name)).map(cable -> Part.cable(cable.first().id(), cable.number())).findFirst()
                 .or(() -> cables.sites().stream().map(Part::gateway).filter(gateway -> of(gateway).equals(name)).findFirst());
+    }
+
+    private Optional<Part> directCable(String name) {
+        return DirectCable.all(facts.topology()).stream().filter(cable -> cable.names(facts.topology()).contains(name))
+                .map(cable -> Part.port(cable.first().host().id(), cable.first().number())).findFirst();
     }
 
     private String hint(String name) {
@@ -107,6 +113,6 @@ final class PartWords {
 
     /// The name of a part, as it is read by [#part].
     String of(Part part) {
-        return part.aspect() == Part.Aspect.CABLE ? part.nameIn(facts.topology()) : names.of(part.element()) + part.suffix();
+        return part.cableName(facts.topology()).orElseGet(() -> names.of(part.element()) + part.suffix());
     }
 }
