@@ -107,6 +107,12 @@ public final class ZoomedArrangement {
     }
 
     /// Returns the view for which the picture is drawn. Below the least zoom of the smallest overview, that overview only shrinks.
+    /// Encloses all boxes as they are drawn.
+    public Rect bounds() {
+        return arrangement().find(BoxId.ROOT).stream().flatMap(root -> children(root).stream()).map(Placed::bounds).reduce(Rect::union)
+                .orElse(arrangement().bounds());
+    }
+
     public View view() {
         return view;
     }

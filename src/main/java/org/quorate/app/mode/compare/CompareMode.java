@@ -475,7 +475,7 @@ public final class CompareMode implements Mode {
     /// What works on the canvas has to wait, and with an import whatever else changes the design.
     private boolean isAllowed(Command command) {
         return command.topic() != Topic.INSERT && command.topic() != Topic.ARRANGE && command.topic() != Topic.WHAT_IF
-                && switch (command) {
+                && command.submenu() != Command.Submenu.OVERLAY && switch (command) {
                     case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
                     case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, RENAME, DELETE, APPLY_FIX, FIT_SELECTION -> false;
                     case UNDO, REDO -> offer.isEmpty();

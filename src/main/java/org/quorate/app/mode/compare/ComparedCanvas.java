@@ -3,6 +3,7 @@ package org.quorate.app.mode.compare;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.input.MouseEvent;
@@ -15,6 +16,7 @@ import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -33,9 +35,9 @@ final class ComparedCanvas extends Region {
     private final DrawingPainter painter;
     private Optional<Drawing> drawing = Optional.empty();
     private Optional<ElementId> marked = Optional.empty();
-    private final Framing framing = new Framing(this::extent, (screen, area) -> screen.fitting(area, 1), this::moved);
+    private final Framing framing = new Framing(this::extent, this::fitting, this::moved);
     private View view = View.at(1);
-    private Rect extent = new Rect(0, 0, 0, 0);
+    private List<Drawing> fitted = List.of();
     private Colours colours;
     private boolean needsFit;
     private double x;
@@ -66,9 +68,9 @@ final class ComparedCanvas extends Region {
         setOnMouseClicked(this::released);
     }
 
-    /// @param whole the area that fitting shows
-    void show(Drawing next, Rect whole) {
-        extent = whole;
+    /// @param whole the drawings for which a fit leaves room
+    void show(Drawing next, List<Drawing> whole) {
+        fitted = whole;
         framing.edited();
         drawing = Optional.of(next);
         canvas.setVisible(true);
@@ -113,8 +115,18 @@ final class ComparedCanvas extends Region {
         return framing.isFitted();
     }
 
-    private Rect extent() {
-        return extent;
+    /// Encloses the layouts for which a fit leaves room.
+    Rect extent() {
+        return enclosing(scene -> scene.arrangement().bounds());
+    }
+
+    private Viewport fitting(Viewport screen, Rect all) {
+        return Framing.fitting(all, area -> screen.fitting(area, 1),
+                at -> enclosing(scene -> scene.seen(View.at(at.zoom()).in(at.shape())).bounds()));
+    }
+
+    private Rect enclosing(Function<Scene, Rect> bounds) {
+        return fitted.stream().map(Drawing::scene).map(bounds).reduce(Rect::union).orElse(new Rect(0, 0, 0, 0));
     }
 
     private void moved(Viewport next) {

@@ -1,6 +1,7 @@
 package org.quorate.app.mode.compare;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -14,11 +15,13 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.Drawing;
-import org.quorate.layout.Rect;
 import org.quorate.model.ElementId;
 
 /// The drawings of two compared designs: one of them, both over each other, or both side by side.
 final class ComparedDrawings extends HBox implements Lens {
+
+    /// Wide designs are above each other if that makes them so much larger.
+    private static final double STACKING_GAIN = 1.3;
 
     private final ComparedCanvas one;
     private final ComparedCanvas other;
@@ -103,12 +106,30 @@ final class ComparedDrawings extends HBox implements Lens {
                 case BESIDE, BEFORE -> pictures.before();
                 case NOW -> pictures.after();
             };
-            Rect own = first.scene().arrangement().bounds();
             // Side by side, both halves show the same area.
-            Rect whole = look == Look.BESIDE ? own.union(pictures.after().scene().arrangement().bounds()) : own;
+            List<Drawing> whole = look == Look.BESIDE ? List.of(first, pictures.after()) : List.of(first);
             one.show(first, whole);
             other.show(pictures.after(), whole);
+            requestLayout();
         });
+    }
+
+    @Override
+    protected void layoutChildren() {
+        if (look != Look.BESIDE || !isBetterStacked()) {
+            super.layoutChildren();
+            return;
+        }
+        double half = Math.floor((getHeight() - getSpacing()) / 2);
+        getChildren().getFirst().resizeRelocate(0, 0, getWidth(), half);
+        getChildren().getLast().resizeRelocate(0, half + getSpacing(), getWidth(), getHeight() - half - getSpacing());
+    }
+
+    private boolean isBetterStacked() {
+        double caption = beforeTitle.getParent().prefHeight(-1);
+        double beside = Viewport.of(getWidth() / 2, getHeight() - caption).fitting(one.extent(), 1).zoom();
+        double stacked = Viewport.of(getWidth(), getHeight() / 2 - caption).fitting(one.extent(), 1).zoom();
+        return stacked > STACKING_GAIN * beside;
     }
 
     private void looked(Viewport viewport) {

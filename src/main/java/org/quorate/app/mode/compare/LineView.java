@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.geometry.VPos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.ColumnConstraints;
@@ -74,7 +75,8 @@ record LineView(Optional<Decisions> decisions) {
             HBox.setHgrow(lines, Priority.ALWAYS);
             row = new HBox(lines);
         }
-        row.getChildren().add(survival.isUnchecked() ? Icons.of("mdi2h-help-circle-outline", "unknown-icon") : Icons.verdict(!worse));
+        Node mark = survival.trend() == 0 ? Icons.of("mdi2e-equal", "unknown-icon") : Icons.verdict(!worse);
+        row.getChildren().add(survival.isUnchecked() ? Icons.of("mdi2h-help-circle-outline", "unknown-icon") : mark);
         row.getStyleClass().add("difference-tried");
         return row;
     }

@@ -41,7 +41,6 @@ public final class CanvasModel {
     /// A drawing grows to the right and down from its first node, and its switches appear above it. In pixels.
     private static final double BESIDE_FIRST = 40;
     private static final double ABOVE_FIRST = 72;
-    private static final int MOST_REFITS = 6;
 
     private final DesignSession session;
     private final Selection selection;
@@ -441,18 +440,8 @@ public final class CanvasModel {
         return seen().detail().isOverview() ? drawn().bounds() : drawn().bounds().union(extent());
     }
 
-    /// Notes grow as the zoom falls, so the first fit can be too close.
     private Viewport fitting(Viewport screen, Rect all) {
-        Viewport fitted = placed(screen, all);
-        for (int i = 0; i < MOST_REFITS && all.width() > 0; i++) {
-            Rect bounds = drawn(seen().at(view.zoomed(fitted.zoom()).in(fitted.shape()))).bounds();
-            if (fitted.visible().contains(bounds)) {
-                break;
-            }
-            all = all.union(bounds);
-            fitted = placed(screen, all);
-        }
-        return fitted;
+        return Framing.fitting(all, area -> placed(screen, area), at -> seen().at(view.zoomed(at.zoom()).in(at.shape())).bounds());
     }
 
     /// Spare room goes to the foot, so that a panel that opens there often moves nothing.

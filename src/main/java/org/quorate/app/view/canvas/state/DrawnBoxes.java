@@ -55,7 +55,7 @@ public final class DrawnBoxes {
 
     /// Encloses all boxes.
     public Rect bounds() {
-        return children(BoxId.ROOT).stream().map(Placed::bounds).reduce(Rect::union).orElse(seen.arrangement().bounds());
+        return seen.bounds();
     }
 
     public List<Placed> children(BoxId container) {

@@ -2,6 +2,7 @@ package org.quorate.app.view.canvas.state;
 
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.layout.Rect;
@@ -10,6 +11,8 @@ import org.quorate.layout.Rect;
 ///
 /// Another screen size fits the diagram again. An edit moves it only if a part would be out of view.
 public final class Framing {
+
+    private static final int MOST_REFITS = 6;
 
     private final Supplier<Rect> area;
     private final Supplier<Rect> drawn;
@@ -36,6 +39,24 @@ public final class Framing {
         this.drawn = drawn;
         this.fitting = fitting;
         this.moved = moved;
+    }
+
+    /// Returns a viewport that shows a whole diagram. An overview and its notes can outgrow the layout, so the first fit can be too close.
+    ///
+    /// @param showing returns the viewport for an area
+    /// @param drawn   returns the bounds of the diagram in a viewport
+    public static Viewport fitting(Rect layout, Function<Rect, Viewport> showing, Function<Viewport, Rect> drawn) {
+        Rect all = layout;
+        Viewport fitted = showing.apply(all);
+        for (int i = 0; i < MOST_REFITS && all.width() > 0; i++) {
+            Rect bounds = drawn.apply(fitted);
+            if (fitted.visible().contains(bounds)) {
+                break;
+            }
+            all = all.union(bounds);
+            fitted = showing.apply(all);
+        }
+        return fitted;
     }
 
     public Viewport viewport() {
