@@ -141,7 +141,8 @@ public final class PaletteGesture implements Gesture {
         Edit edit = stays ? offer.edit().then(Movable.dropped(model, offer.shows().getFirst(), container, x, y)) : offer.edit();
         OwnStep done = OwnStep.commit(model.session(), edit);
         model.selection().set(offer.shows());
-        boolean isAtPointer = stays && model.drawn().boundsOf(offer.shows()).filter(box -> box.grown(Snap.GRID).contains(x, y)).isPresent();
+        boolean isAtPointer = stays && model.drawn().boundsOf(offer.shows()).filter(box -> box.grown(Snap.GRID).contains(x, y))
+                .filter(box -> model.viewport().visible().contains(box.centerX(), box.centerY())).isPresent();
         if (!isAtPointer) {
             model.follow(offer.shows());
         }
