@@ -3,8 +3,10 @@ package org.quorate.layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -21,10 +23,26 @@ import org.quorate.model.VirtualMachine;
 ///
 /// @param from    the port or BMC; for an uplink or site link, the whole switch or link
 /// @param network the network of a port
-/// @param to      the switch or site; the network, if it has no switch at all; empty: not stated
+/// @param to      the switch, site or other host; the network, if it has no switch at all; empty: not stated
 /// @param label   names the network of a port, or its BMC
-/// @param switchName names the switch of a port; empty: not stated, or not a port
-public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label, Optional<String> switchName) {
+/// @param switchName names the switch or other host of a port; empty: not stated, or not a port
+/// @param farPort the port at the other end of a direct cable, which has a cable of its own back to this one
+public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label, Optional<String> switchName,
+        Optional<Part> farPort) {
+
+    public Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label, Optional<String> switchName) {
+        this(from, network, to, label, switchName, Optional.empty());
+    }
+
+    /// Returns its port, and the other port of a direct cable.
+    public Set<Part> ends() {
+        return farPort.map(far -> Set.of(from, far)).orElse(Set.of(from));
+    }
+
+    /// Whether this is the end of a direct cable from which its one line is drawn.
+    boolean beginsDirectLine() {
+        return farPort.filter(far -> from.element().compareTo(far.element()) < 0).isPresent();
+    }
 
     /// Returns the cables of all hosts, BMCs, storage and PDUs.
     public static List<Cable> ofPorts(Topology topology) {
@@ -89,8 +107,14 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
         }
 
         private Cable cable(Part from, Port port, String label) {
-            Optional<Switch> stated = topology.find(port.through(), Switch.class);
             Optional<ElementId> network = Optional.of(port.network());
+            DirectCable.End far = DirectCable.isIn(topology, port)
+                    ? DirectCable.at(topology, from.element(), from.number()).map(cable -> cable.farFrom(from.element())).orElse(null) : null;
+            if (far != null) {
+                return new Cable(from, network, port.through(), label, Optional.of(far.host().name()),
+                        Optional.of(Part.port(far.host().id(), far.number())));
+            }
+            Optional<Switch> stated = topology.find(port.through(), Switch.class);
             Optional<ElementId> to = stated.map(Switch::id).or(() -> network.filter(withoutSwitch::contains));
             return new Cable(from, network, to, label, stated.map(Switch::name));
         }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.quorate.analysis.Part;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -88,6 +90,8 @@ final class CablingPlan {
                 fromPorts.addAll(portCables.of(element));
             }
         }
+        fromPorts.stream().filter(Cable::beginsDirectLine).forEach(fromLinks::add);
+        fromPorts.removeIf(cable -> box.folded() && cable.farPort().isPresent());
         ports.put(box.id(), leads(box, fromPorts));
         links.put(box.id(), leads(box, fromLinks));
     }
@@ -97,9 +101,10 @@ final class CablingPlan {
         Map<Optional<BoxId>, List<Cable>> bundles = new LinkedHashMap<>();
         for (Cable cable : cables) {
             Optional<BoxId> to = cable.to().map(BoxId::of).map(id -> collapsedInto.getOrDefault(id, id));
-            if (!box.folded()) {
+            boolean leaves = !to.equals(Optional.of(box.id()));
+            if (!box.folded() || (leaves && cable.farPort().isPresent())) {
                 leads.add(new Lead(to, List.of(cable)));
-            } else if (!to.equals(Optional.of(box.id()))) {
+            } else if (leaves) {
                 bundles.computeIfAbsent(to, _ -> new ArrayList<>()).add(cable);
             }
         }
@@ -109,7 +114,7 @@ final class CablingPlan {
 
     /// All cables to one switch share a trunk.
     private void countTrunks() {
-        sources(ports).forEach((hub, sources) -> {
+        sources(ports, lead -> !lead.isDirect()).forEach((hub, sources) -> {
             if (addTrack(sources, hub, tracks) > 1) {
                 tracks.put(hub, 1);
             }
@@ -117,7 +122,7 @@ final class CablingPlan {
     }
 
     private void countLinks() {
-        sources(links).forEach((hub, sources) -> {
+        sources(links, _ -> true).forEach((hub, sources) -> {
             boolean isShared = sources.size() > Cabling.MOST_SEPARATE_UPLINKS;
             for (List<BoxId> line : isShared ? List.of(sources) : sources.stream().map(List::of).toList()) {
                 addTrack(line, hub, linkTracks);
@@ -129,11 +134,11 @@ final class CablingPlan {
     }
 
     /// For each box at which leads end, the box at which each of them begins.
-    private static Map<BoxId, List<BoxId>> sources(Map<BoxId, List<Lead>> leads) {
+    private static Map<BoxId, List<BoxId>> sources(Map<BoxId, List<Lead>> leads, Predicate<Lead> counts) {
         Map<BoxId, List<BoxId>> sources = new HashMap<>();
         for (Map.Entry<BoxId, List<Lead>> source : leads.entrySet()) {
             for (Lead lead : source.getValue()) {
-                lead.to().ifPresent(to -> sources.computeIfAbsent(to, _ -> new ArrayList<>()).add(source.getKey()));
+                lead.to().filter(_ -> counts.test(lead)).ifPresent(to -> sources.computeIfAbsent(to, _ -> new ArrayList<>()).add(source.getKey()));
             }
         }
         return sources;
@@ -199,17 +204,19 @@ final class CablingPlan {
 
     private List<Box> cabledChildren(Box place) {
         Set<BoxId> trunks = new HashSet<>();
+        Set<Set<Part>> direct = new HashSet<>();
         double labelWidth = 0;
         boolean hasPorts = false;
         for (Box child : place.children()) {
             List<Lead> leads = ports.getOrDefault(child.id(), List.of());
-            leads.forEach(lead -> lead.to().ifPresent(trunks::add));
+            leads.stream().filter(lead -> !lead.isDirect()).forEach(lead -> lead.to().ifPresent(trunks::add));
+            leads.stream().filter(Lead::isDirect).forEach(lead -> direct.add(lead.cables().getFirst().ends()));
             hasPorts |= !leads.isEmpty();
             if (child.kind() != Kind.SITE && child.kind() != Kind.RACK) {
                 labelWidth = Math.max(labelWidth, labelWidth(leads, child, child.kind() == Kind.PDU ? FREE_IN_PDU : 0));
             }
         }
-        double margin = hasPorts ? Cabling.STUB + trunks.size() * Cabling.TRACK : 0;
+        double margin = hasPorts ? Cabling.STUB + (trunks.size() + direct.size()) * Cabling.TRACK : 0;
         List<Box> children = new ArrayList<>();
         for (Box child : place.children()) {
             children.add(cabled(child, labelWidth, margin));

@@ -19,6 +19,11 @@ public record Lead(Optional<BoxId> to, List<Cable> cables) {
         return cables.size() > 1 || !from.equals(BoxId.of(cables.getFirst().from().element()));
     }
 
+    /// Whether it is a cable from one host to another.
+    public boolean isDirect() {
+        return cables.getFirst().farPort().isPresent();
+    }
+
     /// Returns the network of each of its cables that has one.
     public List<ElementId> networks() {
         return cables.stream().flatMap(cable -> cable.network().stream()).toList();

@@ -234,7 +234,7 @@ final class SwitchRow {
         double edge = 0;
         for (Child child : all) {
             for (Lead lead : child.laid().box().cabling().ports()) {
-                lead.to().ifPresent(passing::add);
+                lead.to().filter(_ -> !lead.isDirect()).ifPresent(passing::add);
             }
             edge = automatic.contains(child.laid().box()) ? Math.max(edge, child.right()) : edge;
         }

@@ -82,7 +82,8 @@ public final class CableLinks {
         for (int i = 0; i < lines.size() && !selected.isEmpty(); i++) {
             CableLine line = lines.get(i);
             Link link = links.get(i);
-            if (line.kind() == CableLine.Kind.CABLE && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
+            boolean isOfPort = line.kind() == CableLine.Kind.CABLE || line.kind() == CableLine.Kind.DIRECT;
+            if (isOfPort && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
                 traces.add(trace(link, " route", line.wholeRoute(), Token.INK));
                 if (directory.colours().areShown()) {
                     traces.add(trace(link, " end", line.points(), link.ink()));
@@ -105,7 +106,7 @@ public final class CableLinks {
         Set<BoxId> ends = new HashSet<>(Set.of(line.from()));
         line.lead().to().ifPresent(ends::add);
         Link link = switch (line.kind()) {
-            case CABLE, OPEN -> {
+            case CABLE, OPEN, DIRECT -> {
                 networks.forEach(network -> ends.add(BoxId.of(network)));
                 cables.forEach(each -> ends.add(BoxId.of(each.from().element())));
                 yield ofPort(line, ends, networks.stream().anyMatch(network -> directory.ring(network).isPresent()));
@@ -142,7 +143,7 @@ public final class CableLinks {
         return switch (line.kind()) {
             case OPEN -> directory.colours().ofAll(carried);
             case TRUNK -> directory.colours().ofLine(List.of());
-            case CABLE, UPLINK, SITE_LINK -> directory.colours().ofLine(carried);
+            case CABLE, DIRECT, UPLINK, SITE_LINK -> directory.colours().ofLine(carried);
         };
     }
 
@@ -173,17 +174,18 @@ public final class CableLinks {
         List<Cable> cables = line.lead().cables();
         Cable first = cables.getFirst();
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
-        boolean isBundle = line.lead().isBundle(line.from());
+        boolean isDirect = line.kind() == CableLine.Kind.DIRECT;
+        boolean isBundle = !isDirect && line.lead().isBundle(line.from());
         String source = isBundle
                 ? Count.of(cables.size(), "cable") + " of " + owners(line)
                 : name(first.from()) + first.from().suffix()
                         + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
         String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));
         LinkKind kind = isOpen ? LinkKind.OPEN_PORT : isRing ? LinkKind.RING : LinkKind.CABLE;
-        BoxId id = line.from()
+        BoxId id = (isDirect ? BoxId.of(first.from().element()) : line.from())
                 .part(isBundle ? "cables to " + line.lead().to().map(BoxId::toString).orElse("") : "cable" + first.from().suffix());
         return new Link(id, kind, caption, ends, isBundle ? NO_STATEMENT : new Statement.Cable(first.from()), line.points(), Link.End.NONE,
-                isOpen ? Link.End.QUESTION : Link.End.JOINT, "");
+                isOpen ? Link.End.QUESTION : isDirect ? Link.End.NONE : Link.End.JOINT, "");
     }
 
     private String name(Part part) {

@@ -15,6 +15,8 @@ import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.PathTrace;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.Cable;
+import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cables.CableLine;
@@ -74,6 +76,13 @@ final class PathCourse {
         for (CableLine line : seen.cables()) {
             switch (line.kind()) {
                 case CABLE, OPEN -> line.lead().cables().forEach(cable -> cables.put(cable.from(), line));
+                case DIRECT -> {
+                    Cable cable = line.lead().cables().getFirst();
+                    Lead back = new Lead(Optional.of(line.from()), List.of(cable));
+                    cables.put(cable.from(), line);
+                    cables.put(cable.farPort().orElseThrow(),
+                            new CableLine(line.kind(), line.lead().to().orElseThrow(), back, line.points().reversed(), Optional.empty()));
+                }
                 case UPLINK -> line.lead().to().ifPresent(to -> {
                     uplinks.put(List.of(line.from(), to), line.wholeRoute());
                     uplinks.put(List.of(to, line.from()), line.wholeRoute().reversed());
@@ -161,6 +170,10 @@ final class PathCourse {
         for (PathTrace.Stop stop : trace.stops()) {
             Optional<Placed> box = box(stop);
             CableLine cable = stop.port().map(cables::get).orElse(null);
+            if (cable != null && cable.kind() == CableLine.Kind.DIRECT && hasLeft) {
+                // The departure has led all the way.
+                cable = null;
+            }
             Element element = scene.topology().find(stop.element()).orElse(null);
             hasLeft |= element instanceof Switch || element instanceof Network || element instanceof SiteLink;
             if (box.isEmpty() || (cable == null && box.equals(card))) {

@@ -103,7 +103,10 @@ public final class Summary {
         Map<Optional<BoxId>, List<Cable>> byTarget = new LinkedHashMap<>();
         for (Placed card : cabled) {
             for (Lead lead : card.box().cabling().ports()) {
-                byTarget.computeIfAbsent(lead.to(), _ -> new ArrayList<>()).addAll(lead.cables());
+                // A direct cable keeps its own line between its hosts.
+                if (!lead.isDirect()) {
+                    byTarget.computeIfAbsent(lead.to(), _ -> new ArrayList<>()).addAll(lead.cables());
+                }
             }
         }
         if (byTarget.isEmpty()) {

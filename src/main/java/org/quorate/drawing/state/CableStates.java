@@ -57,7 +57,7 @@ public record CableStates(Set<Part> down, List<SiteCable> cut, CableChanges chan
     private boolean isDown(Cable cable) {
         boolean isCardDown = cable.from().aspect() != Part.Aspect.CONTROLLER && down.contains(Part.of(cable.from().element()));
         boolean isCut = cable.to().filter(to -> cut.stream().anyMatch(each -> each.joins(cable.from().element(), to))).isPresent();
-        return isCardDown || isCut || down.contains(cable.from()) || isCutOff(cable);
+        return isCardDown || isCut || cable.ends().stream().anyMatch(down::contains) || isCutOff(cable);
     }
 
     private boolean isCutOff(Cable cable) {

@@ -63,6 +63,7 @@ final class LinkCells {
         Cells.End target = line.lead().to().flatMap(arrangement::find).map(LinkCells::end).orElse(Cells.End.FREE);
         switch (line.kind()) {
             case CABLE -> edge(link, port(from, line), line.wholeRoute(), target);
+            case DIRECT -> edge(link, from.isClosed() ? end(from) : port(from, line), line.points(), target);
             case OPEN -> edge(link, port(from, line), line.points(), questionMark(from, line.points().getLast()));
             case TRUNK -> edge(link, Cells.End.FREE, link.route(), line.joined().isEmpty() ? target : Cells.End.FREE);
             case UPLINK, SITE_LINK -> edge(link, end(from), line.wholeRoute(), target);

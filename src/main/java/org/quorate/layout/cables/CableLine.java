@@ -25,6 +25,8 @@ public record CableLine(Kind kind, BoxId from, Lead lead, List<Point> points, Op
         /// From a port whose switch is not stated.
         OPEN,
         TRUNK,
+        /// From a port of one host to a port of another.
+        DIRECT,
         UPLINK,
         SITE_LINK
     }

@@ -9,8 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Part;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.Cable;
 import org.quorate.layout.Cabling;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
@@ -21,7 +24,7 @@ import org.quorate.model.Diagram.Point;
 /// Routes the lines between boxes, wherever the boxes are.
 ///
 /// Each column of cards gets one vertical riser for each switch that it uses, and its cables run straight to these. A search then connects
-/// each riser to the trunk of its switch, and routes the site links and uplinks.
+/// each riser to the trunk of its switch, and routes the site links, uplinks and direct cables.
 public final class CableRouter {
 
     /// Distances and costs in tracks.
@@ -39,11 +42,16 @@ public final class CableRouter {
     private final Map<BoxId, Placed> boxes = new LinkedHashMap<>();
     private final Map<BoxId, Trunk> portTrunks = new HashMap<>();
     private final List<Riser> risers = new ArrayList<>();
+    private final Map<Cable, DirectEnd> directEnds = new HashMap<>();
+    private final Map<Set<Part>, Integer> directNumbers = new HashMap<>();
     private final List<CableLine> lines = new ArrayList<>();
     private int trunks;
     private boolean hasBlockedLine;
 
     private record PortEnd(Placed card, Lead lead, Point at) {}
+
+    /// @param doors at the point where a direct cable turns up or down beside its port
+    private record DirectEnd(Point port, List<Door> doors) {}
 
     private record LinkEnds(Placed from, Lead lead, Placed to) {
 
@@ -131,7 +139,7 @@ public final class CableRouter {
         List<CardColumn> columns = new ArrayList<>(CardColumn.of(grid.contentsOf(BoxId.ROOT)));
         for (Placed box : boxes.values()) {
             columns.addAll(CardColumn.of(grid.contentsOf(box.id())));
-            box.box().cabling().ports().forEach(lead -> target(lead).ifPresent(this::portTrunk));
+            box.box().cabling().ports().forEach(lead -> target(lead).filter(_ -> !lead.isDirect()).ifPresent(this::portTrunk));
         }
         columns.forEach(this::planRisers);
     }
@@ -183,10 +191,15 @@ public final class CableRouter {
 
     private void planRisers(CardColumn cards) {
         Map<BoxId, List<PortEnd>> byTarget = new LinkedHashMap<>();
+        Map<Set<Part>, List<PortEnd>> direct = new LinkedHashMap<>();
         for (Placed card : cards.cards()) {
             List<Lead> leads = card.box().cabling().ports();
             for (int i = 0; i < leads.size(); i++) {
                 PortEnd port = new PortEnd(card, leads.get(i), card.port(i));
+                if (port.lead.isDirect()) {
+                    direct.computeIfAbsent(port.lead.cables().getFirst().ends(), _ -> new ArrayList<>()).add(port);
+                    continue;
+                }
                 target(port.lead).ifPresentOrElse(target -> byTarget.computeIfAbsent(target.id(), _ -> new ArrayList<>()).add(port),
                         () -> addOpenEnd(port));
             }
@@ -212,6 +225,52 @@ public final class CableRouter {
             }
             column++;
         }
+        for (List<PortEnd> ends : direct.values()) {
+            column = planDirectEnds(ends, column, start + 2 * byTarget.size() + direct.size()) + 1;
+        }
+    }
+
+    /// Gives the ports that one direct cable has in a column of cards their own track, and returns it.
+    private int planDirectEnds(List<PortEnd> ends, int firstColumn, int lastColumn) {
+        int number = directNumber(ends.getFirst().lead);
+        int firstRow = grid.atOrBefore(ends.getFirst().at.y() - 1);
+        int lastRow = grid.atOrAfter(ends.getLast().at.y() + 1);
+        int column = IntStream.rangeClosed(firstColumn, lastColumn).filter(each -> IntStream.rangeClosed(firstRow, lastRow)
+                .allMatch(row -> grid.at(each, row).admits(TrackGrid.VERTICAL, number))).findFirst().orElse(firstColumn);
+        IntStream.rangeClosed(firstRow, lastRow).forEach(row -> grid.at(column, row).users[TrackGrid.VERTICAL] = number);
+        for (PortEnd port : ends) {
+            Point turn = new Point(column * grid.pitch(), port.at.y());
+            close(port.at, turn.x(), false);
+            Door up = new Door(turn, grid.at(column, grid.atOrBefore(turn.y() - 1)), TrackGrid.VERTICAL, 0);
+            Door down = new Door(turn, grid.at(column, grid.atOrAfter(turn.y() + 1)), TrackGrid.VERTICAL, 0);
+            directEnds.put(port.lead.cables().getFirst(), new DirectEnd(port.at, List.of(up, down)));
+        }
+        return column;
+    }
+
+    private int directNumber(Lead lead) {
+        return directNumbers.computeIfAbsent(lead.cables().getFirst().ends(), _ -> ++trunks);
+    }
+
+    /// A box that shows no ports, such as a collapsed rack, is entered anywhere.
+    private void addDirect(LinkEnds link) {
+        Cable cable = link.lead.cables().getFirst();
+        DirectEnd near = directEnds.get(cable);
+        DirectEnd far = link.to.box().cabling().ports().stream().map(lead -> lead.cables().getFirst())
+                .filter(other -> other.ends().equals(cable.ends())).findFirst().map(directEnds::get).orElse(null);
+        Map<Door, List<Point>> approach = new LinkedHashMap<>();
+        for (Door door : near == null ? Door.around(link.from.bounds(), true, grid) : near.doors) {
+            approach.put(door, near == null ? List.of() : List.of(near.port));
+        }
+        if (approach.isEmpty()) {
+            return;
+        }
+        Trunk trunk = new Trunk(directNumber(link.lead), link.to, far == null ? Door.around(link.to.bounds(), true, grid) : far.doors, grid);
+        List<Point> points = new ArrayList<>(add(trunk, CableLine.Kind.DIRECT, link.from.id(), link.lead, approach).points());
+        if (far != null) {
+            CableLine.extend(points, far.port);
+        }
+        lines.add(new CableLine(CableLine.Kind.DIRECT, link.from.id(), link.lead, points, Optional.empty()));
     }
 
     /// Risers that would run into a switch above the cards are right of the switches, if the place has room there.
@@ -363,6 +422,10 @@ public final class CableRouter {
         links.sort(Comparator.comparingDouble(link -> isShared(link, arriving) ? 0 : link.length()));
         Map<BoxId, Trunk> uplinkTrunks = new HashMap<>();
         for (LinkEnds link : links) {
+            if (link.lead.isDirect()) {
+                addDirect(link);
+                continue;
+            }
             Map<Door, List<Point>> approach = new LinkedHashMap<>();
             Door.around(link.from.bounds(), true, grid).forEach(door -> approach.put(door, List.of()));
             if (approach.isEmpty()) {

@@ -71,7 +71,7 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
             return StepState.of(Mark.NONE, "no hosts", new Destination.Run(Command.VIEW_HARDWARE));
         }
         List<Cable> cables = Cable.ofPorts(topology);
-        List<Cable> open = cables.stream().filter(cable -> topology.find(cable.to(), Switch.class).isEmpty()).toList();
+        List<Cable> open = cables.stream().filter(cable -> cable.switchName().isEmpty()).toList();
         List<String> bare = Stream.concat(topology.all(Host.class).filter(host -> host.ports().isEmpty()).map(Host::name),
                 topology.all(SharedStorage.class).filter(storage -> storage.ports().isEmpty())
                         .filter(storage -> !PlaceTree.of(topology).isInMachine(storage)).map(SharedStorage::name)).toList();
@@ -98,7 +98,7 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
         }
         if (open.isEmpty()) {
             return StepState.of(Mark.DONE, "complete", new Destination.Run(Command.VIEW_HARDWARE),
-                    Count.of(cables.size(), "port is", "ports are") + " connected to a switch.");
+                    Count.of(cables.size(), "port is", "ports are") + " connected.");
         }
         List<String> owners =
                 open.stream().flatMap(cable -> topology.find(cable.from().element()).stream()).map(Element::name).distinct().toList();

@@ -207,7 +207,8 @@ final class PhysicalForms {
         return Form.of(Port.class,
                 Field.inRow("network", "Network", Controls.required(Network.class)).help("Network that this port is connected to"),
                 Field.inRow("address", "Address", Editors.optionalText("address")).help("IP address of this port, or dhcp"),
-                Field.inRow("through", "Switch", Controls.reference("unknown", Switch.class)).help("Switch that this port is connected to"));
+                Field.inRow("through", "Switch or host", Controls.reference("unknown", Switch.class))
+                        .help("Switch that this port is connected to, or the host at the other end of a direct cable"));
     }
 
     private static EditorType<List<Port>> ports() {

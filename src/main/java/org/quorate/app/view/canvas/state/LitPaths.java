@@ -28,7 +28,7 @@ public record LitPaths(List<List<Point>> routes, Set<ElementId> ends) {
                 CableLine line = each.line();
                 return switch (line.kind()) {
                     case TRUNK, SITE_LINK -> pointed.states().element().map(element -> of(element, drawn)).orElse(NONE);
-                    case CABLE, OPEN, UPLINK -> upwards(List.of(line.wholeRoute()), targets(line), drawn);
+                    case CABLE, OPEN, DIRECT, UPLINK -> upwards(List.of(line.wholeRoute()), targets(line), drawn);
                 };
             }
         }
