@@ -10,6 +10,7 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
@@ -43,8 +44,18 @@ final class PeerFlows {
 
     /// Empty: the address of the destination is not known.
     Optional<Flow> of(Primitive resource, Exchange exchange, Endpoint from, Node to) {
-        return exchange.traffic().hosts().stream().flatMap(host -> address(host, to).stream()).findFirst()
-                .map(address -> new Flow(exchange.purpose(), resource.name(), from, List.of(at(to, address)), exchange.traffic().ports()));
+        List<String> hosts = exchange.traffic().hosts();
+        Optional<Endpoint> peer = hosts.isEmpty() && exchange.purpose() == Purpose.REPLICATION ? overStorageCable(from, to)
+                : hosts.stream().flatMap(host -> address(host, to).stream()).findFirst().map(address -> at(to, address));
+        return peer.map(end -> new Flow(exchange.purpose(), resource.name(), from, List.of(end), exchange.traffic().ports()));
+    }
+
+    /// The CIB has no addresses for DRBD. A direct cable in a storage network shows which way its data takes.
+    private Optional<Endpoint> overStorageCable(Endpoint from, Node to) {
+        Endpoint whole = facts.endpoints().of(to);
+        return whole.attachments().stream().filter(each -> from.host().isPresent() && each.through().equals(from.host()))
+                .flatMap(each -> facts.topology().find(each.network(), Network.class).stream())
+                .filter(network -> network.purpose() == Network.Purpose.STORAGE).findFirst().map(network -> whole.on(network.id()));
     }
 
     /// Returns a node at one of its addresses. An address on an unknown network may use a port that the design omits.

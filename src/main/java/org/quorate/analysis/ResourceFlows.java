@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Flow.Purpose;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.PlaceTree;
@@ -35,6 +37,7 @@ final class ResourceFlows {
     private final List<SharedVolume> volumes;
     private final Lazy<ServicePorts> servicePorts;
     private final Lazy<Set<Node>> guestsBehindAddresses = new Lazy<>(this::findGuestsBehindAddresses);
+    private final Lazy<Set<String>> replicationAddresses = new Lazy<>(this::findReplicationAddresses);
     private final Map<String, Optional<ElementId>> interfaces = new ConcurrentHashMap<>();
 
     ResourceFlows(Facts facts) {
@@ -55,11 +58,20 @@ final class ResourceFlows {
         flows.addAll(toHosts(Purpose.CONNECTIVITY_TEST, Traffic.Kind.CONNECTIVITY_TEST, resource, node));
         facts.agent(resource).values(Verb.DETECTS, "devices").flatMap(SEPARATOR::splitAsStream)
                 .forEach(device -> flows.addAll(toDevice(Purpose.CONNECTIVITY_TEST, node, device)));
-        facts.agent(resource).owned(Asset.ADDRESS).forEach(address -> flows.add(clients(resource, node, address)));
+        facts.agent(resource).owned(Asset.ADDRESS).filter(address -> !replicationAddresses.get().contains(address))
+                .forEach(address -> flows.add(clients(resource, node, address)));
         facts.topology().find(resource.machine(), VirtualMachine.class).filter(vm -> facts.nodes().on(vm.id()).isEmpty())
                 .ifPresent(vm -> flows.addAll(clients(resource, vm, node)));
         resource.guestNode().flatMap(facts.nodes()::find).ifPresent(guest -> flows.addAll(clientsOfGuest(resource, guest, node)));
         return flows;
+    }
+
+    /// Returns the addresses on direct cables to which replicas connect. They are not meant for clients.
+    private Set<String> findReplicationAddresses() {
+        List<ElementId> networks = DirectCable.all(facts.topology()).stream().map(DirectCable::network).filter(id -> !isForService(id)).toList();
+        return networks.isEmpty() ? Set.of() : facts.topology().all(Primitive.class)
+                .flatMap(each -> facts.agent(each).traffic(Traffic.Kind.REPLICATION).stream()).flatMap(traffic -> traffic.hosts().stream())
+                .filter(address -> endpoints.network(address).filter(networks::contains).isPresent()).collect(Collectors.toSet());
     }
 
     List<Flow> toDevice(Purpose purpose, Endpoint source, String device) {

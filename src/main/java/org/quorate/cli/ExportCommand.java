@@ -39,6 +39,7 @@ import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
@@ -251,6 +252,11 @@ final class ExportCommand implements Callable<Integer> {
             throw new Refusal("The host table lists all hosts. Remove --target, --style, --section and --select.");
         }
         Design design = files.readOne(inputs).design();
+        List<String> cables = DirectCable.all(design.topology()).stream().map(cable -> cable.name(design.topology())).toList();
+        if (!cables.isEmpty()) {
+            streams.notes().println("warning: The table has no column for direct cables: %s. To keep them, import it into this design."
+                    .formatted(String.join(", ", cables)));
+        }
         boolean isWorkbook = format.equals(XLSX) || output != null && XlsxWriter.isWorkbookName(output);
         write(isWorkbook ? HostTable.workbook(design) : HostTable.csv(design).getBytes(StandardCharsets.UTF_8));
         return ExitCode.FINE;

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Node;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -87,6 +88,11 @@ final class Inventory {
         }
         answered.line("The design does not specify the %s of any host or VM.")
                 .ifPresent(line -> section.add(Html.of("p", line).styled(hasData ? "small" : "")));
+        List<String> cables = DirectCable.all(review.design().topology()).stream()
+                .map(cable -> cable.phrase() + " for " + name(cable.network())).toList();
+        if (!cables.isEmpty()) {
+            section.add(Html.of("p", "Direct cables: %s.".formatted(String.join("; ", cables))));
+        }
         return section;
     }
 

@@ -38,7 +38,8 @@ class LabDirectCableTest {
         String output = user.output("lab", "test", "--quiet", design.toString(), "--do", "cable:one/two", "--then", "two/link1");
 
         System.out.println(output);
-        assertThat(output.substring(0, output.indexOf("link 1"))).doesNotContain("fence-two at");
+        assertThat(output.substring(0, output.indexOf("After two/link1"))).containsPattern("Quorum +one, two +one, two")
+                .containsPattern("address +two +two").doesNotContain("Fencing of");
         assertThat(output).containsPattern("two +fence-two at \\d+ s +fence-two at");
     }
 }

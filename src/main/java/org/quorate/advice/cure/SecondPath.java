@@ -13,6 +13,7 @@ import org.quorate.compose.cabling.Bonds;
 import org.quorate.compose.cabling.SwitchPair;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
@@ -21,6 +22,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.DirectCabling;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
 
@@ -50,11 +52,15 @@ final class SecondPath implements Cure {
                 switches.put(machine.id(), ports.getFirst().through().map(first -> otherSwitch(first, network, trouble)));
             }
         }
-        Edit edit = Edit.of("", design -> Bonds.added(design, network, switches));
+        Edit edit = Edit.of("", design -> DirectCabling.withoutLooseEnds(Bonds.added(design, network, switches)));
         return candidate(names -> "Add a second port on %s to %s".formatted(trouble.name(network), names), edit, owner, trouble);
     }
 
+    /// The partner of a direct cable is a second cable to the same host.
     private static ElementId otherSwitch(ElementId first, ElementId network, Trouble trouble) {
+        if (trouble.topology().find(first, Host.class).isPresent()) {
+            return first;
+        }
         return new Places(trouble).switches(network, Optional.of(first)).stream().filter(other -> !other.equals(first)).findFirst()
                 .orElse(first);
     }

@@ -19,6 +19,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.MemorySize;
 
@@ -143,11 +144,11 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
             case CPUS -> machine().flatMap(Machine::cores).map(String::valueOf);
             case MEMORY -> machine().flatMap(Machine::memory).map(MemorySize::new).map(MemorySize::inGibField);
             case ADDRESS -> address(index);
-            case SWITCH -> nameOf(port(index).flatMap(Port::through));
-            case BOND_SWITCH -> nameOf(bondPort(index).flatMap(Port::through));
+            case SWITCH -> switchOf(port(index));
+            case BOND_SWITCH -> switchOf(bondPort(index));
             case BMC_ADDRESS -> bmc().flatMap(ManagementController::address).or(this::deviceAddress);
             case BMC_USER -> bmcDevice().flatMap(device -> inventory.effective(device, DeviceParameters::user));
-            case BMC_SWITCH -> nameOf(bmc().flatMap(ManagementController::port).flatMap(Port::through));
+            case BMC_SWITCH -> switchOf(bmc().flatMap(ManagementController::port));
             case WATCHDOG -> host().flatMap(Host::watchdog);
             case PDU -> pdu(index).map(Pdu::name);
             case OUTLET -> supply(index).flatMap(PowerSupply::outlet);
@@ -174,6 +175,11 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
 
     private static Optional<String> unless(boolean editable, String reason) {
         return editable ? Optional.empty() : Optional.of(reason);
+    }
+
+    /// A port with a direct cable has none.
+    private Optional<String> switchOf(Optional<Port> port) {
+        return inventory.find(port.flatMap(Port::through), Switch.class).map(Switch::name);
     }
 
     private Optional<String> nameOf(Optional<ElementId> reference) {

@@ -26,6 +26,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.DirectCabling;
 import org.quorate.simulate.fencing.OutletFencing;
 
 /// Writes many rows to a design in one pass: first names, then roles, then the other values.
@@ -87,7 +88,7 @@ final class MachineWriter {
         places.finish();
         followOutlets();
         Map<Integer, ElementId> networks = network.finish();
-        Design design = named(inventory.design());
+        Design design = DirectCabling.withoutLooseEnds(named(inventory.design()));
         for (Map.Entry<Integer, ElementId> link : networks.entrySet()) {
             design = LinkNetworks.assign(design, link.getKey(), link.getValue());
         }

@@ -20,7 +20,9 @@ import org.quorate.export.change.HardwareChange.Unconfirmed;
 import org.quorate.export.change.StorageKind;
 import org.quorate.export.pcs.HardwareTask.Outage;
 import org.quorate.export.pcs.HardwareTask.Stage;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -88,7 +90,8 @@ final class HardwareWording {
                     place))));
             case Moved(Element object, ElementId place) -> List.of(move(object, place));
             case Repowered cord -> cord.now().isPresent() && isMoved(cord.object()) ? List.of() : List.of(cord(cord));
-            case Recabled cable -> cables(cable);
+            case Recabled cable -> otherEnd(cable).filter(other -> other.object().id().compareTo(cable.object().id()) < 0).isPresent()
+                    ? List.of() : cables(cable);
             case Resized size -> List.of(resizing(size));
             case Altered value -> alterations(value);
         };
@@ -186,7 +189,7 @@ final class HardwareWording {
             Outage outage = cable.isOfBmc() || cable.object() instanceof Pdu ? Outage.NONE : Outage.DISCONNECTED;
             return isMoved(cable.object()) ? List.of()
                     : List.of(new HardwareTask(Stage.CABLES, "Move one %scable of".formatted(kind), origin + target + each).causing(
-                            outage));
+                            outage).explained(otherEnd(cable).map(this::movedTogether).orElse("")));
         }
         HardwareTask connection = new HardwareTask(Stage.CABLES,
                 "Connect a %s %sport of".formatted(isSecondPort(cable) ? "second" : "new", kind), target + each)
@@ -195,18 +198,37 @@ final class HardwareWording {
         return isSecondPort(cable) ? List.of(connection, bond) : List.of(connection);
     }
 
-    private static List<Object> path(Recabled cable) {
+    /// Returns the same kind of change at the other end of a direct cable. One task covers both ends.
+    private Optional<Recabled> otherEnd(Recabled cable) {
+        Stream<Host> peers = Stream.of(cable.now(), cable.old()).flatMap(port -> after.find(port.flatMap(Port::through), Host.class).stream());
+        ElementId network = cable.now().or(cable::old).orElseThrow().network();
+        return peers.flatMap(peer -> of(peer, Recabled.class))
+                .filter(other -> other.old().isPresent() == cable.old().isPresent() && other.now().isPresent() == cable.now().isPresent())
+                .filter(other -> Stream.of(other.now(), other.old()).flatMap(Optional::stream)
+                        .anyMatch(port -> port.network().equals(network) && port.through().equals(Optional.of(cable.object().id()))))
+                .findFirst();
+    }
+
+    private String movedTogether(Recabled end) {
+        String route = listed(" from ", end.old().flatMap(Port::through).stream()) + listed(" to ", end.now().flatMap(Port::through).stream());
+        return " At the same time, move that of %s%s.".formatted(end.object().name(), route)
+                + (after.all(ClusterNode.class).count() > 2 ? " If Corosync has no other link, stop the whole cluster first." : "");
+    }
+
+    private List<Object> path(Recabled cable) {
         return List.of(cable.old().isPresent(), cable.old().flatMap(Port::through), cable.now().isPresent(),
                 cable.now().flatMap(Port::through), cable.isOfBmc(), isSecondPort(cable));
     }
 
-    private static boolean isSecondPort(Recabled cable) {
-        return cable.old().isEmpty() && Ports.on(cable.object(), cable.now().orElseThrow().network()).size() > 1;
+    /// Direct cables to different hosts form a mesh, not a bond.
+    private boolean isSecondPort(Recabled cable) {
+        return cable.old().isEmpty() && cable.now().stream().flatMap(now -> Ports.on(cable.object(), now.network()).stream()
+                .filter(port -> !DirectCable.isIn(after, now) || port.through().equals(now.through()))).count() > 1;
     }
 
     /// One task has all bonds of the change, so that each node is stopped only once for them.
     private HardwareTask bond() {
-        List<ElementId> networks = all(Recabled.class).filter(HardwareWording::isSecondPort)
+        List<ElementId> networks = all(Recabled.class).filter(this::isSecondPort)
                 .map(cable -> cable.now().orElseThrow().network()).distinct().toList();
         String detail = listed(" Fibre Channel needs multipath instead, on ", networks.stream().filter(id -> carries(id, "FC")), ".")
                 + listed(" With an address for each port, you can use multipath instead on ",
@@ -241,7 +263,7 @@ final class HardwareWording {
             case "uplinks" -> isLinkedBack(value.object(), (ElementId) now) ? List.of()
                     : List.of(new HardwareTask(Stage.SWITCH_SETTINGS, "Link", " to " + gained(value)));
             case "networks" -> List.of(new HardwareTask(Stage.SWITCH_SETTINGS, "Configure %s on".formatted(gained(value)), ""));
-            case "bonded" -> all(Recabled.class).anyMatch(HardwareWording::isSecondPort) ? List.of()
+            case "bonded" -> all(Recabled.class).anyMatch(this::isSecondPort) ? List.of()
                     : List.of(new HardwareTask(Stage.BONDS, "Bond the ports on", ""));
             case "gateway" -> List.of(new HardwareTask(Stage.SETTINGS, "Give", " its own gateway to the clients")
                     .explained(" Route the service networks through the gateways of all sites."));

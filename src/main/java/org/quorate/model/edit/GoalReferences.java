@@ -31,7 +31,7 @@ final class GoalReferences {
     /// The name in each event of a failure such as `crash:web`, `cable:sw-1/sw-3` or `host:n1/psu1,host:n1/psu2`.
     private static final Pattern FAILED_OBJECT =
             Pattern.compile(
-                    "(?:(?<=^|,)|(?<=^cable:[^/]{1,200}/))(?<verb>crash:|fail:|return:|cold-start-without:|cable:|)(?<name>[^,/@]+)");
+                    "(?:(?<=^|,)|(?<=^cable:[^,]{1,400}/))(?<verb>crash:|fail:|return:|cold-start-without:|cable:|)(?<name>[^,/@]+)");
 
     private GoalReferences() {
     }

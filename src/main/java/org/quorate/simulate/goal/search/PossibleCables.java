@@ -22,6 +22,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.UncabledQnetd;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -86,7 +87,7 @@ final class PossibleCables {
 
     private void addHost(Host host) {
         Part whole = Part.of(host.id());
-        if (host.ports().isEmpty()) {
+        if (host.ports().stream().allMatch(port -> DirectCable.isIn(topology, port))) {
             all.add(new PossibleDependency(MissingFact.PORTS, whole, host.name(), carrying(List.of()), List.of(whole)));
         }
         for (int number = 1; number <= host.ports().size(); number++) {

@@ -15,6 +15,7 @@ import org.quorate.analysis.Part;
 import org.quorate.app.mode.whatif.events.EventChoice.Play;
 import org.quorate.app.mode.whatif.events.EventChoice.Several;
 import org.quorate.layout.BoxId;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
@@ -211,7 +212,9 @@ final class PlannedEvents {
             case CABLE -> words.of(part);
             case CONTROLLER -> "BMC";
             case SUPPLY -> "power supply " + part.number();
-            case PORT -> "network port " + part.number();
+            case PORT -> DirectCable.at(facts.topology(), part.element(), part.number())
+                    .map(cable -> "port %d, cable to %s".formatted(part.number(), cable.farFrom(part.element()).host().name()))
+                    .orElse("network port " + part.number());
             case LINK -> "Corosync link " + part.number();
         };
     }
