@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.compose.consequences.Consequences;
+import org.quorate.compose.copying.Copying;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -90,12 +91,14 @@ class DirectCableFileTest {
     }
 
     @Test
-    void aCopyOfOneEndLeavesTheCableToTheOriginal() throws UnusableFileException {
+    void onlyACopyOfBothHostsHasACable() throws UnusableFileException {
         Design pair = cabled(parsed(UNCABLED), "a", "b");
-        Design copied = saved(pair, Edit.put("", host(pair, "c").withPorts(host(pair, "a").ports())));
+        ElementId a = host(pair, "a").id();
+        Design one = saved(pair, Copying.duplicate(pair, List.of(a), Design.EMPTY).orElseThrow().edit());
+        Design both = saved(pair, Copying.duplicate(pair, List.of(a, host(pair, "b").id()), Design.EMPTY).orElseThrow().edit());
 
-        assertThat(DirectCable.all(copied.topology())).isEqualTo(DirectCable.all(pair.topology()));
-        assertThat(host(copied, "c").ports().getFirst().through()).isEmpty();
+        assertThat(DirectCable.all(one.topology())).isEqualTo(DirectCable.all(pair.topology()));
+        assertThat(DirectCable.all(both.topology())).hasSize(2).containsAll(DirectCable.all(pair.topology()));
     }
 
     @ParameterizedTest

@@ -22,7 +22,6 @@ import org.quorate.model.Switch;
 import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
-import org.quorate.model.edit.DirectCabling;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
 
@@ -52,7 +51,7 @@ final class SecondPath implements Cure {
                 switches.put(machine.id(), ports.getFirst().through().map(first -> otherSwitch(first, network, trouble)));
             }
         }
-        Edit edit = Edit.of("", design -> DirectCabling.withoutLooseEnds(Bonds.added(design, network, switches)));
+        Edit edit = Edit.of("", design -> Bonds.added(design, network, switches));
         return candidate(names -> "Add a second port on %s to %s".formatted(trouble.name(network), names), edit, owner, trouble);
     }
 

@@ -21,6 +21,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.Resource;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.model.SiteCable;
 import org.quorate.model.Tag;
 
 /// Updates goals and accepted risks when objects are renamed, deleted or restored.
@@ -111,12 +112,13 @@ final class GoalReferences {
                 .anyMatch(id -> !left.contains(id));
     }
 
-    /// The type before a name comes and goes with another object of that name.
+    /// The type before a name comes and goes with another object of that name. The ends of a cable have none.
     private static String reworded(String failure, Names oldNames, Names newNames) {
         return FAILED_OBJECT.matcher(failure).replaceAll(word -> {
             String name = meant(word.group("name"), oldNames).filter(id -> !oldNames.of(id).equals(newNames.of(id))).map(newNames::of)
                     .orElse(word.group("name"));
-            return Matcher.quoteReplacement(word.group("verb") + name);
+            boolean isInCable = word.group("verb").equals(SiteCable.PREFIX) || failure.startsWith("/", word.start() - 1);
+            return Matcher.quoteReplacement(word.group("verb") + (isInCable ? name.substring(name.indexOf(':') + 1) : name));
         });
     }
 

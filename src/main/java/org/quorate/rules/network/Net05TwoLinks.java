@@ -74,9 +74,9 @@ final class Net05TwoLinks extends BuiltInRule {
         if (!single.isEmpty()) {
             boolean isDirect = DirectCable.all(facts.topology()).stream().anyMatch(cable -> cable.network().equals(network.id()));
             boolean isGeneral = single.size() == facts.nodes().clusterNodes().size();
-            Problem problem = Problem.of("The cluster has only one corosync link, and that link is not bonded%s."
-                    .formatted(isGeneral ? "" : " on " + Names.listed(single, NAMED)), network.id())
-                    .because(isDirect ? "Without bonding, one failed cable splits the cluster." : IMPACT);
+            Problem unbonded = Problem.of("The cluster has only one corosync link, and that link is not bonded%s."
+                    .formatted(isGeneral ? "" : " on " + Names.listed(single, NAMED)), network.id());
+            Problem problem = isDirect ? unbonded.withCase("direct").because("One failed cable splits the cluster.") : unbonded.because(IMPACT);
             return Optional.of(!network.bonded() ? problem
                     : problem.because("Network %s is marked as bonded, but the design has only one cable for the link of %s."
                             .formatted(network.name(), Names.listed(single, NAMED))));
