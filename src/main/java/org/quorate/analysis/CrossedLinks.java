@@ -38,7 +38,9 @@ final class CrossedLinks {
 
     /// @param networks those of the destination and the source, if known
     Crossing between(Endpoint source, Endpoint destination, List<ElementId> networks) {
-        if (!hasSeveralSites) {
+        boolean isCabledDirectly = destination.host().isPresent() && source.attachments().stream()
+                .anyMatch(port -> port.through().equals(destination.host()) && networks.equals(List.of(port.network())));
+        if (!hasSeveralSites || isCabledDirectly) {
             return new Crossing(List.of(), List.of());
         }
         List<String> crossed = new ArrayList<>();

@@ -68,7 +68,8 @@ final class ResourceFlows {
 
     /// Returns the addresses on direct cables to which replicas connect. They are not meant for clients.
     private Set<String> findReplicationAddresses() {
-        List<ElementId> networks = DirectCable.all(facts.topology()).stream().map(DirectCable::network).filter(id -> !isForService(id)).toList();
+        List<ElementId> networks = DirectCable.all(facts.topology()).stream().map(DirectCable::network).filter(id -> !isForService(id))
+                .toList();
         return networks.isEmpty() ? Set.of() : facts.topology().all(Primitive.class)
                 .flatMap(each -> facts.agent(each).traffic(Traffic.Kind.REPLICATION).stream()).flatMap(traffic -> traffic.hosts().stream())
                 .filter(address -> endpoints.network(address).filter(networks::contains).isPresent()).collect(Collectors.toSet());

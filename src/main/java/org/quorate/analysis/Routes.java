@@ -55,7 +55,7 @@ public final class Routes {
     private boolean lacksANetwork() {
         return !WrongPort.in(facts.topology()).isEmpty() || !DirectCable.all(facts.topology()).isEmpty()
                 || facts.topology().all(Network.class).map(Network::id)
-                .anyMatch(network -> sites.divides(network) || (switches.hasUplinks() && switches.divides(network)));
+                        .anyMatch(network -> sites.divides(network) || (switches.hasUplinks() && switches.divides(network)));
     }
 
     private Route route(Flow flow, UnaryOperator<Endpoint> place, boolean isPlaced) {

@@ -90,20 +90,20 @@ public record DirectCable(End first, End second, ElementId network) {
     /// Returns its name in events: `cable:node1/node2`. Beside other cables between these hosts, the name ends with its network and
     /// then, if necessary, with the number of its first port.
     public String name(Topology topology) {
-        return names(topology).getFirst();
+        List<String> names = names(first, second, topology);
+        long inNetwork = parallel().stream().filter(port -> port.network().equals(network)).count();
+        return parallel().size() == 1 ? names.getFirst() : inNetwork == 1 ? names.get(1) : names.getLast();
     }
 
-    /// Returns its name with the hosts in either order, and the longer names.
-    public List<String> names(Topology topology) {
-        List<Port> parallel = parallel();
-        String inNetwork = "/" + topology.find(network).map(Element::name).orElse(network.value());
-        List<String> suffixes = List.of("", inNetwork, inNetwork + "/" + first.number());
-        int ambiguous = parallel.size() == 1 ? 0 : parallel.stream().filter(port -> port.network().equals(network)).count() == 1 ? 1 : 2;
-        List<String> names = new ArrayList<>();
-        for (String suffix : suffixes.subList(ambiguous, suffixes.size())) {
-            ends().forEach(end -> names.add(SiteCable.PREFIX + end.host().name() + "/" + farFrom(end.host().id()).host().name() + suffix));
-        }
-        return names;
+    /// Accepts the hosts in either order, and a name of any length, so that a saved event outlasts a further cable.
+    public boolean isCalled(String name, Topology topology) {
+        return names(first, second, topology).contains(name) || names(second, first, topology).contains(name);
+    }
+
+    private List<String> names(End one, End other, Topology topology) {
+        String hosts = SiteCable.PREFIX + one.host().name() + "/" + other.host().name();
+        String inNetwork = hosts + "/" + topology.find(network).map(Element::name).orElse(network.value());
+        return List.of(hosts, inNetwork, inNetwork + "/" + one.number());
     }
 
     /// Returns the end that is not at this host.

@@ -82,7 +82,8 @@ class DirectCableLawTest {
     /// The switch, the hosts and their ports.
     private static boolean canFail(Part part, Facts facts) {
         boolean isOfHost = facts.topology().find(part.element(), Host.class).isPresent();
-        return part.equals(Part.of(ElementId.of("sw"))) || (isOfHost && (part.aspect() == Part.Aspect.WHOLE || part.aspect() == Part.Aspect.PORT));
+        return part.equals(Part.of(ElementId.of("sw"))) || (isOfHost && (part.aspect() == Part.Aspect.WHOLE || part.aspect()
+                == Part.Aspect.PORT));
     }
 
     private static boolean endsAt(DirectCable cable, Node node) {

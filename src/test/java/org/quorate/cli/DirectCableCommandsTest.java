@@ -53,19 +53,21 @@ class DirectCableCommandsTest {
     @Test
     void aSecondCableIsABondAndHasItsOwnName() throws IOException {
         String bonded = design("address: 10.0.1.1}", "address: 10.0.1.1}\n        - {network: direct, through: two}", "address: 10.0.1.2}",
-                "address: 10.0.1.2}\n        - {network: direct, through: one}", "cable:one/two", "one/port1");
+                "address: 10.0.1.2}\n        - {network: direct, through: one}");
 
         assertThat(Answer.to("check", bonded).out()).doesNotContain("NET-");
         assertThat(Answer.to("simulate", bonded, "--fail", "cable:one/two/direct/3").out()).contains("no service is interrupted");
         assertThat(Answer.to("simulate", bonded, "--fail", "one/port1,two/port3").out()).contains("two is fenced");
-        assertThat(Answer.to("simulate", bonded, "--fail", "cable:one/two").code()).isEqualTo(2);
+        assertThat(Answer.to("simulate", bonded, "--fail", "cable:one/two").out()).contains("between one and two (port 1 of one) fails");
+        assertThat(Answer.to("diff", design(), bonded).out()).containsOnlyOnce("Connect a second").contains(
+                "Bond the ports of one and two");
     }
 
     @Test
     void aMeshIsNoBondAndAThirdNodeNeedsItsOwnCables() throws IOException {
         String[] chain = {"  hosts:\n", "  hosts:\n    - {name: three, ports: [{network: direct, through: one}]}\n", "address: 10.0.1.1}",
-            "address: 10.0.1.1}\n        - {network: direct, through: three}", "  nodes:\n",
-            "  nodes:\n    - {node: three, nodeId: 3, machine: three, addresses: [10.0.0.3]}\n"};
+                "address: 10.0.1.1}\n        - {network: direct, through: three}", "  nodes:\n",
+                "  nodes:\n    - {node: three, nodeId: 3, machine: three, addresses: [10.0.0.3]}\n"};
         Answer check = Answer.to("check", design(chain), "--format", "json");
 
         assertThat(check.findings("NET-22").toString()).contains("three cannot reach two");
@@ -136,6 +138,16 @@ class DirectCableCommandsTest {
     }
 
     @Test
+    void aCableBetweenSitesNeedsNoSiteLink() throws IOException {
+        String design = design("topology:", "topology:\n  sites: [{name: east}, {name: west}]", "- name: one",
+                "- name: one\n      place: east",
+                "- name: two", "- name: two\n      place: west");
+
+        assertThat(Answer.to("export", design, "--format", "firewall").out().lines()).filteredOn(row -> row.startsWith("Membership"))
+                .singleElement().asString().doesNotContain("Site link");
+    }
+
+    @Test
     void theReportListsTheCable() throws IOException {
         assertThat(Answer.to("export", design(), "--format", "report").out()).contains("Direct cables: between one and two for direct.");
     }
@@ -148,7 +160,8 @@ class DirectCableCommandsTest {
         Path table = Files.writeString(folder.resolve("hosts.csv"), export.out());
 
         assertThat(export.err()).contains("no column for direct cables: cable:one/two");
-        assertThat(export.out().lines().findFirst()).isEqualTo(Answer.to("export", design(ON_SWITCH), "--format", "csv").out().lines().findFirst());
+        assertThat(export.out().lines().findFirst()).isEqualTo(Answer.to("export", design(ON_SWITCH), "--format", "csv").out().lines()
+                .findFirst());
         assertThat(Answer.to("import", table.toString(), "-o", design).code()).isZero();
         assertThat(Path.of(design)).hasContent(before);
     }
@@ -163,7 +176,8 @@ class DirectCableCommandsTest {
 
     @Test
     void scenariosAndAcceptedRisksFollowARenamedHost() throws IOException {
-        String design = design("topology:", "settings: {waivers: [{rule: GOAL-01, failure: \"cable:one/two/direct\", reason: r}]}\ntopology:");
+        String design = design("topology:",
+                "settings: {waivers: [{rule: GOAL-01, failure: \"cable:one/two/direct\", reason: r}]}\ntopology:");
         Answer.to("rename", design, "two", "right");
 
         assertThat(Files.readString(Path.of(design))).contains("cable:one/right/direct", "[[\"cable:one/right\"]]");

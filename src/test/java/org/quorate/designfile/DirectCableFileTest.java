@@ -69,7 +69,8 @@ class DirectCableFileTest {
     void aMeshAndABondGetNewPorts() throws UnusableFileException {
         Design mesh = cabled(cabled(cabled(cabled(parsed(UNCABLED), "a", "b"), "c", "b"), "a", "c"), "b", "a");
 
-        assertThat(DirectCable.all(mesh.topology())).map(cable -> cable.ends().stream().map(end -> end.host().name() + end.number()).toList())
+        assertThat(DirectCable.all(mesh.topology())).map(cable -> cable.ends().stream().map(end -> end.host().name() + end.number())
+                .toList())
                 .containsExactly(List.of("a1", "b1"), List.of("a2", "c2"), List.of("a3", "b3"), List.of("b2", "c1"));
     }
 

@@ -90,8 +90,7 @@ final class HardwareWording {
                     place))));
             case Moved(Element object, ElementId place) -> List.of(move(object, place));
             case Repowered cord -> cord.now().isPresent() && isMoved(cord.object()) ? List.of() : List.of(cord(cord));
-            case Recabled cable -> otherEnd(cable).filter(other -> other.object().id().compareTo(cable.object().id()) < 0).isPresent()
-                    ? List.of() : cables(cable);
+            case Recabled cable -> cables(cable);
             case Resized size -> List.of(resizing(size));
             case Altered value -> alterations(value);
         };
@@ -176,6 +175,9 @@ final class HardwareWording {
     }
 
     private List<HardwareTask> cables(Recabled cable) {
+        if (otherEnd(cable).filter(other -> other.object().id().compareTo(cable.object().id()) < 0).isPresent()) {
+            return isSecondPort(cable) ? List.of(bond) : List.of();
+        }
         String origin = listed(" from ", cable.old().flatMap(Port::through).stream());
         String target = listed(" to ", cable.now().flatMap(Port::through).stream());
         List<ElementId> networks = of(cable.object(), Recabled.class).filter(other -> path(other).equals(path(cable)))
@@ -200,7 +202,8 @@ final class HardwareWording {
 
     /// Returns the same kind of change at the other end of a direct cable. One task covers both ends.
     private Optional<Recabled> otherEnd(Recabled cable) {
-        Stream<Host> peers = Stream.of(cable.now(), cable.old()).flatMap(port -> after.find(port.flatMap(Port::through), Host.class).stream());
+        Stream<Host> peers = Stream.of(cable.now(), cable.old()).flatMap(port -> after.find(port.flatMap(Port::through), Host.class)
+                .stream());
         ElementId network = cable.now().or(cable::old).orElseThrow().network();
         return peers.flatMap(peer -> of(peer, Recabled.class))
                 .filter(other -> other.old().isPresent() == cable.old().isPresent() && other.now().isPresent() == cable.now().isPresent())
@@ -210,7 +213,8 @@ final class HardwareWording {
     }
 
     private String movedTogether(Recabled end) {
-        String route = listed(" from ", end.old().flatMap(Port::through).stream()) + listed(" to ", end.now().flatMap(Port::through).stream());
+        String route = listed(" from ", end.old().flatMap(Port::through).stream()) + listed(" to ", end.now().flatMap(Port::through)
+                .stream());
         return " At the same time, move that of %s%s.".formatted(end.object().name(), route)
                 + (after.all(ClusterNode.class).count() > 2 ? " If Corosync has no other link, stop the whole cluster first." : "");
     }

@@ -72,7 +72,8 @@ final class Net22NetworksAreCarried extends BuiltInRule {
     private static Problem ofTransit(Facts facts, ElementId id, List<Flow> flows) {
         Element part = facts.topology().find(id).orElseThrow();
         if (part instanceof Network) {
-            return Problem.of("Network %s has direct cables, which carry only the traffic between their two hosts.".formatted(part.name()), id)
+            return Problem.of("Network %s has direct cables, which carry only the traffic between their two hosts.".formatted(part.name()),
+                    id)
                     .withCase("direct");
         }
         List<String> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())

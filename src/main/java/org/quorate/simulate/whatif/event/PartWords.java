@@ -63,8 +63,9 @@ final class PartWords {
                 .or(() -> cables.sites().stream().map(Part::gateway).filter(gateway -> of(gateway).equals(name)).findFirst());
     }
 
+    /// A name that fits several cables means the first.
     private Optional<Part> directCable(String name) {
-        return DirectCable.all(facts.topology()).stream().filter(cable -> cable.names(facts.topology()).contains(name))
+        return DirectCable.all(facts.topology()).stream().filter(cable -> cable.isCalled(name, facts.topology()))
                 .map(cable -> Part.port(cable.first().host().id(), cable.first().number())).findFirst();
     }
 
