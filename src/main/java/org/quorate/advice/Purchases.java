@@ -2,6 +2,7 @@ package org.quorate.advice;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -85,7 +86,13 @@ final class Purchases {
 
     /// Two switches that list each other have one cable.
     private long uplinks() {
-        return gains("uplinks").map(link -> Set.copyOf(List.of(link.object().id(), link.now().orElseThrow()))).distinct().count();
+        return gains("uplinks").filter(link -> !isListedByOtherEnd(link))
+                .map(link -> Set.copyOf(List.of(link.object().id(), link.now().orElseThrow()))).distinct().count();
+    }
+
+    private boolean isListedByOtherEnd(Altered link) {
+        return before.all(Switch.class)
+                .anyMatch(other -> link.now().equals(Optional.of(other.id())) && other.uplinks().contains(link.object().id()));
     }
 
     private Stream<Altered> gains(String key) {

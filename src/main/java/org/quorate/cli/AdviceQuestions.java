@@ -27,6 +27,7 @@ import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
@@ -49,7 +50,7 @@ final class AdviceQuestions {
     private final Checker checker;
     private final TextOutput text;
     private final List<Weakness> skipped = new ArrayList<>();
-    private final Set<Pair> skippedLinks = new HashSet<>();
+    private final Set<Set<ElementId>> askedLinks = new HashSet<>();
     private final Set<FindingId> asked = new HashSet<>();
 
     AdviceQuestions(Streams streams, AskingDecision asking, Checker checker) {
@@ -63,31 +64,44 @@ final class AdviceQuestions {
     Design askAboutGoals(Design start) {
         Design planned = askAboutPlan(askAboutSiteLinks(start));
         Design linked = askAboutSiteLinks(planned);
-        return linked.equals(planned) ? planned : askAboutGoals(linked);
+        if (linked.equals(planned)) {
+            return planned;
+        }
+        skipped.clear();
+        return askAboutGoals(linked);
     }
 
-    /// Asks once about each link. An answer can settle the other questions, so the goals are checked again after each.
-    private Design askAboutSiteLinks(Design design) {
-        if (asking.hasEnded() || design.topology().all(Site.class).count() < 2) {
-            return design;
+    private Design askAboutSiteLinks(Design start) {
+        if (asking.hasEnded() || start.topology().all(Site.class).count() < 2) {
+            return start;
         }
-        DesignCheck check = DesignCheck.of(checker, design);
+        DesignCheck check = DesignCheck.of(checker, start);
         List<Assumption> open = AlikeConditions.openIn(check.goals().cells()).stream()
                 .filter(alike -> alike.fact() == MissingFact.SITE_LINKS).flatMap(alike -> alike.all().stream()).toList();
+        Design design = start;
         for (List<Assumption> ofSite : Groups.of(open, Assumption::object)) {
-            List<Pair> links = SiteLinkAnswers.of(check.facts(), ofSite.getFirst().object().orElseThrow());
-            if (asking.hasEnded() || skippedLinks.containsAll(links)) {
+            design = askAboutSite(new AlikeConditions(ofSite), check.facts(), design);
+        }
+        return design;
+    }
+
+    /// Asks once about each link. Accepting the assumption answers for all links of the site.
+    private Design askAboutSite(AlikeConditions conditions, Facts facts, Design start) {
+        Assumption condition = conditions.all().getFirst();
+        Design design = start;
+        for (Pair link : SiteLinkAnswers.of(facts, condition.object().orElseThrow())) {
+            if (asking.hasEnded() || !askedLinks.add(Set.of(link.first().id(), link.second().id()))) {
                 continue;
             }
-            List<Fix> choices = links.stream().map(SiteLinkAnswers::edit).map(edit -> new Fix(edit.label(), edit, false)).toList();
-            String question = "The goals are met only if %s. %s".formatted(new AlikeConditions(ofSite).clause(),
-                    Count.form(choices.size(), "Does this link exist?", "Does one of these links exist?"));
-            Optional<Fix> chosen = asking.ask(GoalMiss.RULE + " " + question, choices, _ -> List.of(),
-                    reason -> List.of(ofSite.getFirst().acceptance(reason, "", Optional.empty())));
-            if (chosen.isPresent()) {
-                return askAboutSiteLinks(applied(GoalMiss.RULE, chosen, design));
+            Edit edit = SiteLinkAnswers.edit(link);
+            Fix yes = new Fix(edit.label(), edit, false);
+            String question = "%s Met if %s. Is there a link between %s?".formatted(GoalMiss.RULE, conditions.clause(), link.names());
+            Optional<Fix> chosen =
+                    asking.ask(question, List.of(yes), _ -> List.of(), reason -> List.of(condition.acceptance(reason, "", Optional.empty())));
+            design = applied(GoalMiss.RULE, chosen, design);
+            if (chosen.filter(answer -> !answer.equals(yes)).isPresent()) {
+                break;
             }
-            skippedLinks.addAll(links);
         }
         return design;
     }

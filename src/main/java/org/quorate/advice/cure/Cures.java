@@ -22,9 +22,9 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                     new FenceBySbdDisk(), new TwoRooms()), List.of(FINDING));
             case WITNESS -> new Cures(List.of(new MoveWitness(), new TwoRooms()), List.of());
             case PATH -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondSupply(),
-                    new SecondFeed(), new AddGateway(), new SecondPath(), new AddSwitch(), new AddLink(), new AddSiteLink(),
-                    new MonitorPath(), new MoveDependency()), List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(),
-                            new AllowElsewhere(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms()));
+                    new SecondFeed(), new AddGateway(), new PairSwitches(), new SecondPath(), new AddSwitch(), new AddLink(),
+                    new AddSiteLink(), new MonitorPath(), new MoveDependency()), List.of(FINDING, new AddQuorumDevice(),
+                            new MoveQuorumDevice(), new AllowElsewhere(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
             case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(),

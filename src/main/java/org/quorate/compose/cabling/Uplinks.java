@@ -29,7 +29,7 @@ public final class Uplinks {
                 with(from, to.id())));
     }
 
-    static Switch with(Switch device, ElementId uplink) {
+    public static Switch with(Switch device, ElementId uplink) {
         return withUplinks(device, Stream.concat(device.uplinks().stream(), Stream.of(uplink)));
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
+import org.quorate.analysis.LoneUplink;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Route;
@@ -76,7 +77,10 @@ final class ChainBuilder {
                 sorted(alike.stream().map(each -> each.source().name()).distinct().toList()),
                 sorted(alike.stream().flatMap(each -> each.destinations().stream())
                         .filter(end -> Collections.disjoint(end.needs(), cutBy)).map(Endpoint::name).distinct().toList()));
-        Phrase cause = Phrase.of("every path %s uses %s", ends, String.join(" or ", names));
+        String reason = LoneUplink.cutting(facts.topology(), flow, parts)
+                .map(uplink -> ", because %s lists %s in its uplinks, and %2$s lists none".formatted(uplink.below().name(),
+                        uplink.core().name())).orElse("");
+        Phrase cause = Phrase.of("every path %s uses %s%s", ends, String.join(" or ", names), reason);
         add(listed(names), Count.form(names.size(), "carries", "carry") + " every path " + ends, element);
         if (parts.stream().allMatch(part -> part.aspect() == Part.Aspect.PORT)) {
             Optional<Network> network = facts.topology().find(route.paths().getFirst().to().network(), Network.class);
