@@ -16,6 +16,7 @@ import org.quorate.advice.Proposal;
 import org.quorate.advice.SiteLinkAnswers;
 import org.quorate.advice.Weakness;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.MissingSiteLinks.Pair;
 import org.quorate.cli.output.AdviceText;
 import org.quorate.cli.output.Display;
@@ -29,7 +30,6 @@ import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
-import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
@@ -72,10 +72,10 @@ final class AdviceQuestions {
     }
 
     private Design askAboutSiteLinks(Design start) {
-        if (asking.hasEnded() || start.topology().all(Site.class).count() < 2) {
+        DesignCheck check = DesignCheck.of(checker, start);
+        if (asking.hasEnded() || MissingSiteLinks.of(check.facts()).all().isEmpty()) {
             return start;
         }
-        DesignCheck check = DesignCheck.of(checker, start);
         List<Assumption> open = AlikeConditions.openIn(check.goals().cells()).stream()
                 .filter(alike -> alike.fact() == MissingFact.SITE_LINKS).flatMap(alike -> alike.all().stream()).toList();
         Design design = start;

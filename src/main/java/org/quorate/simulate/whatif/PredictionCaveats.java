@@ -22,6 +22,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Platform;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
@@ -49,6 +50,7 @@ public final class PredictionCaveats {
     static Stream<Gap> in(Facts facts, List<Outcome> outcomes) {
         return Stream.of(ObjectGap.merged(Stream.concat(ofMachines(facts), outcomes.stream().flatMap(each -> ofObjects(facts, each)))),
                 PathCaveats.ofInterfaces(facts, moved(facts, outcomes)), MissingSiteLinks.of(facts).gap().stream(),
+                QdeviceTimes.lateVote(facts).stream(),
                 outcomes.stream().flatMap(each -> ofCluster(facts, each)).distinct()).flatMap(gaps -> gaps);
     }
 

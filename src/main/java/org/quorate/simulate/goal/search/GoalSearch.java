@@ -17,6 +17,7 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
+import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Scenario;
@@ -239,7 +240,7 @@ public final class GoalSearch {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         Stream<String> sentences =
                 Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                        outside.storage().stream(), cabling(columns),
+                        outside.storage().stream(), cabling(columns), QdeviceTimes.lateVote(facts).map(gap -> gap.text() + ".").stream(),
                         columns.stream().flatMap(GoalSearch::restarts))
                         .flatMap(each -> each).distinct();
         return Stream.concat(new Premises(facts).all(), sentences.map(Assumption::note)).toList();

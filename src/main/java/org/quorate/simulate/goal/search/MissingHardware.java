@@ -31,7 +31,8 @@ final class MissingHardware {
         Optional<GoalGap> own = switch (kind) {
             case CRASH, NODES, COLD_START -> Optional.empty();
             case HOST, RETURN -> SweepAssumptions.of(facts).hosts().stream().findFirst().map(text -> new GoalGap("no hypervisor", text));
-            case NETWORK -> none(Switch.class, "switches");
+            case NETWORK -> none(Switch.class, "switches").filter(_ -> !new SwitchUsers(facts).withoutFenceDevices().isEmpty()
+                    || facts.nodes().clusterNodes().isEmpty());
             case POWER -> none(PowerFeed.class, "feeds").flatMap(_ -> none(Pdu.class, "PDUs"))
                     .map(_ -> new GoalGap("no power source", "The design has no power feeds or PDUs."));
             case STORAGE -> none(SharedStorage.class, "storage");

@@ -197,7 +197,10 @@ final class PossibleDependencies {
         }
         List<Part> parts = nodes.stream().map(node -> Part.of(node.element())).toList();
         List<ElementId> candidates = joined(sites, ids(Rack.class), sources);
-        parts.forEach(part -> all.add(new PossibleDependency(MissingFact.SWITCHES, part, "the switches", candidates, parts)));
+        SwitchUsers users = new SwitchUsers(facts);
+        List<Part> cutOff = users.withoutFenceDevices();
+        List<Part> losses = cutOff.equals(parts) ? parts : Stream.concat(cutOff.stream(), users.fenceDevices()).toList();
+        parts.forEach(part -> all.add(new PossibleDependency(MissingFact.SWITCHES, part, "the switches", candidates, losses)));
     }
 
     /// Data on no known storage can be on any. If the design has none, it still has a place and a power source.

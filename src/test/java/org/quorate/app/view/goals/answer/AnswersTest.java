@@ -67,6 +67,22 @@ class AnswersTest {
     }
 
     @Test
+    void aMissingSiteLinkIsAddedOnlyAsAnAnswer() throws Exception {
+        String text = Files.readString(Path.of("src/test/resources/cases/conditions/one-switch-two-rooms.yaml"))
+                .replace("survive: [site]", "survive: [host]").replace("  switches:\n", "  switches:\n    - {name: sw-west, place: west}\n")
+                .replace("through: sw-east, address: 10.0.0.2", "through: sw-west, address: 10.0.0.2");
+        window.open(DesignText.parse("design.yaml", text).design());
+        window.run(Command.VIEW_GOALS);
+        window.settle();
+        assertThat(window.labels("#goal-details .strong")).contains("Met if a link joins east and west.");
+
+        fire("#answer-link-east");
+
+        assertThat(window.design().topology().all(SiteLink.class)).extracting(SiteLink::name).containsExactly("east-west");
+        assertThat(window.labels("#goal-details .strong")).noneMatch(label -> label.startsWith("Met if"));
+    }
+
+    @Test
     void aThirdSiteMeetsTheConditionInOneUndoStep() throws Exception {
         show();
         Design before = window.design();
