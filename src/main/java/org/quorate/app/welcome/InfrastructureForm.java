@@ -47,7 +47,7 @@ final class InfrastructureForm extends GridPane {
             case TWO_SWITCHES -> "Two switches in each site";
             case TOP_OF_RACK -> "Switches per rack, with uplinks";
             case EXISTING_SWITCH -> "One switch in each site";
-            case HOST_PORT -> throw new IllegalArgumentException(pattern + " is only for BMCs");
+            case HOST_PORT, DIRECT -> throw new IllegalArgumentException(pattern + " does not suit all networks");
         };
     }
 

@@ -10,9 +10,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Part;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Design;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -26,7 +28,7 @@ import org.quorate.model.Switch;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Adds the cables that the rows require. It never moves or removes a cable.
+/// Adds the cables that the rows require. It removes no cable, and moves only those out of a site that has no switch.
 final class CableLayer {
 
     private static final int NAMED = 4;
@@ -35,7 +37,7 @@ final class CableLayer {
     private final CabledDevices devices;
     private final List<CableRow> rows;
     private final boolean proposesAddresses;
-    private final SwitchChoice switches;
+    private final Lazy<SwitchChoice> switches;
     private final FreeAddresses addresses;
     private final RingLinks rings;
     private final ConnectionAddresses connections;
@@ -49,19 +51,38 @@ final class CableLayer {
         this.proposesAddresses = proposesAddresses;
         draft = new CablingDraft(design);
         this.devices = devices;
-        this.rows = rows;
-        switches = new SwitchChoice(draft, devices);
+        this.rows = rows.stream().map(row -> devices.isDirect(row.id()) ? row.withPattern(CablePattern.DIRECT) : row).toList();
+        switches = new Lazy<>(() -> new SwitchChoice(draft, devices));
         addresses = new FreeAddresses(design.topology());
         rings = new RingLinks(draft, facts, devices, addresses);
         connections = new ConnectionAddresses(draft, facts, devices, addresses);
         bmcAddresses = new BmcAddresses(facts);
     }
 
+    /// Also equips each site that has no switch like the others.
+    CablingResult equipAndLay() {
+        SiteCables sites = new SiteCables(draft.original(), draft);
+        List<ElementId> networks = rows.stream().filter(CableRow::isWanted).map(CableRow::id).toList();
+        Stream.of(devices.hosts(), devices.arrays(), devices.pdus()).flatMap(List::stream).forEach(each -> sites.equip(each, networks));
+        addCables();
+        sites.completeFirstSwitches();
+        return result(sites.note());
+    }
+
     CablingResult lay() {
-        List<CableRow> wanted = rows.stream().filter(row -> row.isWanted() && isUsed(row)).toList();
+        addCables();
+        return result(Optional.empty());
+    }
+
+    private void addCables() {
+        List<CableRow> wanted = rows.stream().filter(row -> row.isWanted() && (isUsed(row) || devices.isDirect(row.id()))).toList();
         wanted.forEach(this::provideNetwork);
         wanted.stream().filter(row -> row.link().isPresent()).forEach(rings::assign);
         for (CableRow row : wanted) {
+            if (row.pattern() == CablePattern.DIRECT) {
+                cableDirectly(row, devices.directEnds(row));
+                continue;
+            }
             devices.on(row, rows).forEach(device -> cable(device.id(), row));
             if (cables.containsKey(row.id())) {
                 draft.markBonded(row.id());
@@ -69,12 +90,16 @@ final class CableLayer {
             draft.extendSiteLinks(row.id());
         }
         devices.hosts().forEach(host -> cableBmc(draft.get(host.id(), Host.class)));
-        devices.pdus().forEach(this::cablePdu);
+        devices.pdus().forEach(pdu -> cablePdu(draft.get(pdu.id(), Pdu.class)));
         connections.assign(wanted);
         PairLinks.add(draft, devices::isFibreChannel);
+    }
+
+    private CablingResult result(Optional<String> moves) {
         List<String> added = draft.added(Switch.class).stream().map(Switch::name).toList();
         int uplinks = uplinks(draft.all(Switch.class).stream()) - uplinks(draft.original().all(Switch.class));
-        return new CablingResult(rings.appliedTo(draft.result()), added, cables, uplinks, notes(added));
+        List<String> notes = Stream.concat(moves.stream(), notes(added).stream()).toList();
+        return new CablingResult(rings.appliedTo(draft.result()), added, cables, uplinks, draft.added(SiteLink.class).size(), notes);
     }
 
     /// Two switches that list each other share one cable.
@@ -111,6 +136,15 @@ final class CableLayer {
         }
     }
 
+    private void cableDirectly(CableRow row, List<Host> ends) {
+        for (Host end : ends) {
+            Host peer = ends.get(1 - ends.indexOf(end));
+            Element cabled = PortEdits.plugged(draft.get(end.id(), Host.class), row.id(), Optional.of(peer.id()));
+            draft.put(addressed(cabled, row, Ports.on(end, row.id()).isEmpty() && proposesAddresses));
+            cables.put(row.id(), 1);
+        }
+    }
+
     private static boolean hasOpenPort(Element device, CableRow row) {
         return Ports.on(device, row.id()).stream().anyMatch(port -> port.through().isEmpty());
     }
@@ -118,13 +152,13 @@ final class CableLayer {
     /// Returns the index of the switch to which a device has the fewest cables.
     private int leastUsed(CableRow row, Element device, int wanted) {
         List<Optional<ElementId>> used = Ports.on(device, row.id()).stream().map(Port::through).toList();
-        int first = Collections.frequency(used, Optional.of(switches.get(row, device, 0)));
-        return wanted > 1 && first > 0 && Collections.frequency(used, Optional.of(switches.get(row, device, 1))) < first ? 1 : 0;
+        int first = Collections.frequency(used, Optional.of(switches.get().get(row, device, 0)));
+        return wanted > 1 && first > 0 && Collections.frequency(used, Optional.of(switches.get().get(row, device, 1))) < first ? 1 : 0;
     }
 
     private ElementId connect(CableRow row, Element device, int index) {
-        ElementId through = switches.get(row, device, index);
-        switches.count(through, row.id(), DevicePlace.of(draft.original(), device));
+        ElementId through = switches.get().get(row, device, index);
+        switches.get().count(through, row.id(), DevicePlace.of(draft.original(), device));
         cables.merge(row.id(), 1, Integer::sum);
         return through;
     }
@@ -170,7 +204,8 @@ final class CableLayer {
         }
         for (int number = host.ports().size(); number > 0; number--) {
             Port port = host.ports().get(number - 1);
-            if (port.through().isPresent() && draft.get(port.network(), Network.class).purpose() != Network.Purpose.STORAGE) {
+            if (port.through().isPresent() && !DirectCable.isIn(draft.original(), port)
+                    && draft.get(port.network(), Network.class).purpose() != Network.Purpose.STORAGE) {
                 draft.carry(port.through().get(), row.id());
                 sharing.add(host.name());
                 Port vlan = new Port(row.id(), Optional.empty(), host.bmcPort().flatMap(Port::address));

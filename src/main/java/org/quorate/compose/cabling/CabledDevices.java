@@ -14,6 +14,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -23,6 +24,7 @@ import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
@@ -114,9 +116,25 @@ final class CabledDevices {
         return Optional.ofNullable(remoteAddresses.get(host));
     }
 
-    /// Returns the hosts and arrays that have or need ports on a network.
-    List<Element> on(CableRow row, List<CableRow> rows) {
-        List<Element> members = new ArrayList<>();
+    /// Whether a network has direct cables, and no cable to a switch.
+    boolean isDirect(ElementId network) {
+        return DirectCable.all(topology).stream().anyMatch(cable -> cable.network().equals(network))
+                && topology.elements().stream().flatMap(each -> Ports.all(each).stream())
+                        .noneMatch(port -> port.network().equals(network) && topology.find(port.through(), Switch.class).isPresent());
+    }
+
+    /// Returns the two hosts of a ring or storage network that has no cables and needs no other device, or else none.
+    List<Host> directEnds(CableRow row) {
+        List<Host> ends = hostsOn(row);
+        boolean isComplete = row.purpose() == Network.Purpose.STORAGE || (row.purpose() == Network.Purpose.CLUSTER
+                && facts.nodes().clusterNodes().stream().allMatch(node -> includes(node.machine())));
+        boolean isFree = topology.elements().stream().filter(each -> !(each instanceof VirtualMachine)).allMatch(each -> Ports.all(each)
+                .stream().filter(port -> port.network().equals(row.id())).allMatch(port -> port.through().isEmpty() && ends.contains(each)));
+        return ends.size() == 2 && isComplete && isFree ? ends : List.of();
+    }
+
+    private List<Host> hostsOn(CableRow row) {
+        List<Host> members = new ArrayList<>();
         boolean hasMembers = hosts.stream().anyMatch(host -> memberHosts.contains(host.id()));
         boolean hasNodes = hosts.stream().anyMatch(host -> nodeHosts.contains(host.id()));
         for (Host host : hosts) {
@@ -130,6 +148,16 @@ final class CabledDevices {
                 members.add(host);
             }
         }
+        return members;
+    }
+
+    /// Returns the hosts and arrays that have or need ports on a network.
+    List<Element> on(CableRow row, List<CableRow> rows) {
+        if (row.pattern() == CablePattern.DIRECT) {
+            return List.copyOf(directEnds(row));
+        }
+        List<Element> members = new ArrayList<>(hostsOn(row));
+        members.removeIf(host -> Ports.on(host, row.id()).stream().anyMatch(port -> DirectCable.isIn(topology, port)));
         boolean takesArrays = first(rows, Network.Purpose.STORAGE).or(() -> first(rows, Network.Purpose.SERVICE)).equals(Optional.of(row));
         for (SharedStorage array : arrays) {
             boolean isNewNetwork = row.purpose() == Network.Purpose.STORAGE && topology.find(row.id()).isEmpty();
@@ -154,7 +182,7 @@ final class CabledDevices {
     }
 
     static Optional<CableRow> first(List<CableRow> rows, Network.Purpose purpose) {
-        return rows.stream().filter(row -> row.isWanted() && row.purpose() == purpose).findFirst();
+        return rows.stream().filter(row -> row.isWanted() && row.purpose() == purpose && row.pattern() != CablePattern.DIRECT).findFirst();
     }
 
     boolean isFibreChannel(Network network) {

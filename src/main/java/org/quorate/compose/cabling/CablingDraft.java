@@ -98,15 +98,16 @@ final class CablingDraft {
 
     /// Adds a new network to the links between two sites if none of them would carry it.
     void extendSiteLinks(ElementId network) {
-        if (!isNew(network)) {
-            return;
+        if (isNew(network)) {
+            all(SiteLink.class).forEach(link -> carry(link, network));
         }
-        List<SiteLink> links = all(SiteLink.class);
-        for (SiteLink link : links) {
-            if (links.stream().noneMatch(other -> ends(other).equals(ends(link)) && other.carries(network))) {
-                List<ElementId> networks = Stream.concat(link.networks().stream(), Stream.of(network)).toList();
-                put(new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), networks));
-            }
+    }
+
+    /// Adds a network to a link, unless a link between the same sites carries it.
+    void carry(SiteLink link, ElementId network) {
+        if (all(SiteLink.class).stream().noneMatch(other -> ends(other).equals(ends(link)) && other.carries(network))) {
+            List<ElementId> networks = Stream.concat(link.networks().stream(), Stream.of(network)).toList();
+            put(new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), networks));
         }
     }
 

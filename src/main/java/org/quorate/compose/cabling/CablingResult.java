@@ -13,7 +13,8 @@ import org.quorate.text.Names;
 /// @param switches the names of the new switches
 /// @param cables   the number of new cables, by network
 /// @param notes    a sentence for each other change, and for devices that stay uncabled
-public record CablingResult(Design design, List<String> switches, Map<ElementId, Integer> cables, int uplinks, List<String> notes) {
+public record CablingResult(Design design, List<String> switches, Map<ElementId, Integer> cables, int uplinks, int siteLinks,
+        List<String> notes) {
 
     public CablingResult {
         switches = List.copyOf(switches);
@@ -36,6 +37,9 @@ public record CablingResult(Design design, List<String> switches, Map<ElementId,
         }
         if (uplinks > 0) {
             counts.add(Count.of(uplinks, "uplink"));
+        }
+        if (siteLinks > 0) {
+            counts.add(Count.of(siteLinks, "site link"));
         }
         return counts.isEmpty() ? "Adds no switches or cables." : "Adds " + Names.listed(counts) + ".";
     }

@@ -58,6 +58,18 @@ public final class CablingSetup {
         return Names.listed(counts);
     }
 
+    /// Returns the patterns that a row can have.
+    public List<CablePattern> patterns(CableRow row) {
+        if (devices.isDirect(row.id())) {
+            return List.of(CablePattern.DIRECT);
+        }
+        List<CablePattern> patterns = new ArrayList<>(CablePattern.of(row.purpose()));
+        if (!devices.directEnds(row).isEmpty()) {
+            patterns.add(CablePattern.DIRECT);
+        }
+        return patterns;
+    }
+
     public boolean isNew(CableRow row) {
         return design.topology().find(row.id()).isEmpty();
     }
@@ -76,7 +88,7 @@ public final class CablingSetup {
     public CablingResult result(List<CableRow> rows) {
         List<CableRow> effective = rows.stream().filter(row -> row.isWanted() || hasFixedSubnet(row)).toList();
         effective.stream().filter(row -> !hasFixedSubnet(row)).forEach(row -> checkSubnet(row, effective));
-        return new CableLayer(design, facts, devices, effective, true).lay();
+        return new CableLayer(design, facts, devices, effective, true).equipAndLay();
     }
 
     /// Records that the existing cables follow a pattern. It adds no Corosync link. An imported cluster gets no address, and only the

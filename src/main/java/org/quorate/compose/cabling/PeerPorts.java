@@ -2,6 +2,7 @@ package org.quorate.compose.cabling;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Port;
@@ -14,11 +15,11 @@ public final class PeerPorts {
     private PeerPorts() {
     }
 
-    /// Returns the peer's ports without addresses. A port has no cable if the peer's switch serves only another rack or site.
+    /// Returns the peer's ports without addresses and direct cables. A port has no cable if the peer's switch serves only another rack or site.
     public static List<Port> of(Machine peer, Machine machine, Topology topology) {
         DevicePlace place = DevicePlace.of(topology, machine);
         DevicePlace ofPeer = DevicePlace.of(topology, peer);
-        return peer.ports().stream().map(port -> {
+        return peer.ports().stream().filter(port -> !DirectCable.isIn(topology, port)).map(port -> {
             Optional<ElementId> through = topology.find(port.through(), Switch.class)
                     .filter(device -> serves(DevicePlace.of(topology, device), place, ofPeer)).map(Switch::id);
             return new Port(port.network(), through, Optional.empty());

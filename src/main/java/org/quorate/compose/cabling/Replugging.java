@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.compose.Offer;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -30,7 +31,9 @@ public final class Replugging {
 
     /// What to offer after a change: its sentence says what is so now, and its edit's label what would be done.
     public static Optional<Offer> after(Topology before, Topology now) {
-        return Stream.of(SiteCables.after(before, now), RackCables.after(before, now), power(before, now)).flatMap(Optional::stream)
+        Optional<Offer> inSite = SiteCables.after(before, now);
+        Topology rest = inSite.map(offer -> offer.edit().apply(Design.of(now)).topology()).orElse(now);
+        return Stream.of(inSite, RackCables.after(before, rest), power(before, rest)).flatMap(Optional::stream)
                 .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
                         Edit.of("Reconnect", one.edit().then(other.edit())::apply),
                         Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
@@ -97,17 +100,22 @@ public final class Replugging {
     private static Design replugged(Design design, ElementId id) {
         return design.topology().find(id, Equipment.class).map(equipment -> {
             List<PowerSupply> supplies = plugged(design.topology().all(Pdu.class).toList(), equipment);
-            Design plugged = Edit.put("", equipment.withSupplies(supplies)).apply(design);
-            return Facts.of(design.topology()).nodes().on(id).map(node -> {
-                Rewiring rewiring = new Rewiring(node);
-                for (int i = 0; i < equipment.supplies().size(); i++) {
-                    Optional<ElementId> now = supplies.get(i).source();
-                    equipment.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old)))
-                            .ifPresent(old -> rewiring.replace(old, now));
-                }
-                return rewiring.in(plugged);
-            }).orElse(plugged);
+            return rewired(Edit.put("", equipment.withSupplies(supplies)).apply(design), equipment, supplies);
         }).orElse(design);
+    }
+
+    /// Adapts the fencing of a host whose power supplies have changed.
+    static Design rewired(Design plugged, Equipment former, List<PowerSupply> supplies) {
+        Node node = supplies.equals(former.supplies()) ? null : Facts.of(plugged.topology()).nodes().on(former.id()).orElse(null);
+        if (node == null) {
+            return plugged;
+        }
+        Rewiring rewiring = new Rewiring(node);
+        for (int i = 0; i < former.supplies().size(); i++) {
+            Optional<ElementId> now = supplies.get(i).source();
+            former.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old))).ifPresent(old -> rewiring.replace(old, now));
+        }
+        return rewiring.in(plugged);
     }
 
     private static String names(List<? extends Element> elements) {

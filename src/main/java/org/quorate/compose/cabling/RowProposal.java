@@ -48,7 +48,7 @@ final class RowProposal {
         this.devices = devices;
         known = new KnownAddresses(topology, facts);
         fresh = new Fresh(design, Design.EMPTY);
-        isUncabled = ports().allMatch(port -> port.through().isEmpty());
+        isUncabled = ports().allMatch(port -> topology.find(port.through(), Switch.class).isEmpty());
         spareRing = SpareRings.secondLink(topology, facts);
     }
 
@@ -116,7 +116,7 @@ final class RowProposal {
 
     private void addUsual(Network.Purpose purpose, String name, boolean isNeeded) {
         addExisting(purpose);
-        if (rows.stream().noneMatch(row -> row.purpose() == purpose)) {
+        if (rows.stream().noneMatch(row -> row.purpose() == purpose && !(isNeeded && devices.isDirect(row.id())))) {
             add(newNetwork(name, purpose), OptionalInt.empty(), isNeeded);
         }
     }
@@ -189,6 +189,9 @@ final class RowProposal {
 
     /// A network that has cables keeps their pattern.
     private CableRow withPattern(CableRow row) {
+        if (devices.isDirect(row.id())) {
+            return row.withPattern(CablePattern.DIRECT);
+        }
         boolean hasBonds = topology.all(Host.class).anyMatch(host -> PortBond.of(host, row.network()).hasSeveralPorts());
         boolean isRedundant = row.purpose() == Network.Purpose.MANAGEMENT ? separatesPdus(row)
                 : hasBonds || (!isCabled(row) && (row.network().bonded() || needsBonds(row)));

@@ -1,14 +1,17 @@
 package org.quorate.compose.cabling;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.quorate.compose.Fresh;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.quorate.compose.Offer;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -18,123 +21,194 @@ import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
-import org.quorate.model.PowerSupply;
-import org.quorate.model.SharedStorage;
+import org.quorate.model.Primitive;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Plugs what has come into a site into the feeds and switches of that site, where it hangs on those of another one.
-/// Networks and storage serve several sites, and stay.
+/// Moves the cables and power cords that lead to another site to the switches, PDUs and feeds of the device's own site. It adds the
+/// switches, feeds and site links that this needs. Direct cables between hosts stay.
 public final class SiteCables {
 
+    private static final int NAMED = 6;
+
+    private final Topology before;
     private final Topology now;
-    private final List<Element> changed = new ArrayList<>();
-    private final Set<Element> left = new LinkedHashSet<>();
-    private final Set<Element> taken = new LinkedHashSet<>();
-    /// feeds that a site lacks, by the site and the feed that they stand for
-    private final Map<List<ElementId>, PowerFeed> made = new LinkedHashMap<>();
-    private Optional<Fresh> fresh = Optional.empty();
+    private final CablingDraft draft;
+    private final SitePower power;
+    private final SiteSwitches switches;
+    private final Set<ElementId> changed = new LinkedHashSet<>();
+    private final Set<ElementId> left = new LinkedHashSet<>();
+    private final Set<ElementId> taken = new LinkedHashSet<>();
 
-    private SiteCables(Topology before, Topology now) {
-        this.now = now;
-        Stream.<Element>concat(now.all(Pdu.class), now.all(Equipment.class)).forEach(element -> PlaceTree.of(now).site(element)
-                .filter(site -> !before.find(element.id()).flatMap(was -> PlaceTree.of(before).site(was)).equals(Optional.of(site)))
-                .map(site -> plugged(element, site)).filter(plugged -> !plugged.equals(element)).ifPresent(changed::add));
+    SiteCables(Topology before, CablingDraft draft) {
+        this.before = before;
+        this.draft = draft;
+        now = draft.original();
+        power = new SitePower(draft);
+        switches = new SiteSwitches(draft, before, power);
     }
 
+    /// Offers to reconnect the devices that have changed their site, and those that a moved switch or PDU has left behind.
     public static Optional<Offer> after(Topology before, Topology now) {
-        SiteCables cables = new SiteCables(before, now);
-        return cables.changed.isEmpty() ? Optional.empty() : Optional.of(cables.offer(before));
+        if (now.elements().stream().noneMatch(each -> isInstalled(each) && hasMoved(each.id(), before, now))) {
+            return Optional.empty();
+        }
+        SiteCables cables = new SiteCables(before, new CablingDraft(Design.of(now))).followMoves();
+        Edit edit = Edit.of("Reconnect in " + cables.sites(cables.changed), design -> new SiteCables(before, new CablingDraft(design)).followMoves().result());
+        return cables.changed.isEmpty() ? Optional.empty() : Optional.of(new Offer(cables.effect(), edit, List.copyOf(cables.changed)));
     }
 
-    private Offer offer(Topology before) {
-        String effect = "%s in %s %s still connected to %s of %s. Suggested connections: %s".formatted(names(changed), sites(changed),
-                Count.form(changed.size(), "is", "are"), names(List.copyOf(left)), sites(List.copyOf(left)),
-                Names.listed(taken.stream().map(each -> (made.containsValue(each) ? "a new " : "") + each.name()).toList(), 6));
-        Edit edit = Edit.of("Reconnect in " + sites(changed), design -> {
-            SiteCables present = new SiteCables(before, design.topology());
-            return Edit.put("", Stream.concat(present.made.values().stream(), present.changed.stream()).toList()).apply(design);
+    /// Whether a device is cabled to a switch in another site, and its own site has none.
+    public static boolean isStranded(Element device, Topology topology) {
+        DevicePlace place = DevicePlace.of(topology, device);
+        return Ports.all(device).stream().flatMap(port -> topology.find(port.through(), Switch.class).stream())
+                .anyMatch(end -> place.isApartFrom(PlaceTree.of(topology).site(end))) && place.switchesOfSite(topology).isEmpty();
+    }
+
+    /// Moves the cables of a stranded device on some networks. Its power cords stay.
+    void equip(Element device, List<ElementId> networks) {
+        if (isStranded(device, now)) {
+            moveCables(device, DevicePlace.of(now, device), (port, _) -> networks.contains(port.network()));
+        }
+    }
+
+    /// Gives the first switches of a site power like that of another site's switches, and a link to that site.
+    void completeFirstSwitches() {
+        draft.added(Switch.class).forEach(switches::complete);
+    }
+
+    private SiteCables followMoves() {
+        for (Element device : now.elements()) {
+            Element located = device instanceof Primitive fence
+                    ? fence.wiring().flatMap(Primitive.Wiring::unit).flatMap(now::find).orElse(device) : device;
+            DevicePlace place = DevicePlace.of(now, located);
+            Predicate<ElementId> isTorn = end -> place.isApartFrom(PlaceTree.of(now).site(end)) && (hasMoved(located.id(), before, now)
+                    || (before.find(end).filter(SiteCables::isInstalled).isPresent() && hasMoved(end, before, now)));
+            moveCords(draft.get(device.id(), Element.class), place, isTorn);
+            moveCables(draft.get(device.id(), Element.class), place, (_, end) -> isTorn.test(end));
+            if (device instanceof Switch lower) {
+                switches.moveUplinks(lower.id(), lower, place).forEach((old, own) -> record(device, old, Optional.of(own)));
+                switches.linkToHome(lower).forEach(old -> record(device, old, Optional.empty()));
+            }
+        }
+        return this;
+    }
+
+    private static boolean isInstalled(Element element) {
+        return element instanceof Pdu || element instanceof Equipment;
+    }
+
+    private static boolean hasMoved(ElementId id, Topology before, Topology now) {
+        Optional<ElementId> site = PlaceTree.of(now).site(id);
+        return site.isPresent() && !site.equals(PlaceTree.of(before).site(id));
+    }
+
+    /// Cables to different switches remain on different switches.
+    private void moveCables(Element device, DevicePlace place, BiPredicate<Port, ElementId> isMoved) {
+        Map<ElementId, ElementId> replaced = new HashMap<>();
+        Ports.all(device).forEach(port -> port.through().ifPresent(end -> replaced.put(end, end)));
+        Element cabled = Ports.changeAll(device, port -> {
+            Switch old = now.find(port.through(), Switch.class).or(() -> impliedSwitch(device, port, place)).orElse(null);
+            if (old == null || !place.isApartFrom(PlaceTree.of(now).site(old)) || !isMoved.test(port, old.id())) {
+                return port;
+            }
+            List<ElementId> others = replaced.keySet().stream().filter(own -> !old.id().equals(replaced.get(own))).toList();
+            ElementId own = switches.replace(old, List.of(port.network()), place, others);
+            replaced.put(own, old.id());
+            return new Port(port.network(), record(device, old.id(), Optional.of(own)), port.address());
         });
-        return new Offer(effect, edit, changed.stream().map(Element::id).toList());
+        if (!cabled.equals(device)) {
+            draft.put(cabled);
+        }
     }
 
-    private Element plugged(Element element, ElementId site) {
-        return switch (element) {
-            case Pdu pdu -> pdu.withFeed(pdu.feed().map(id -> feed(id, site))).withPort(pdu.port().map(port -> port(port, site)));
-            case Host host -> host.withSupplies(supplies(host, site)).withPorts(ports(host.ports(), site))
-                    .withController(host.controller().map(controller -> controller.withPort(controller.port().map(port -> port(port, site)))
-                            .withPower(controller.power().map(id -> feed(id, site)))));
-            case SharedStorage storage -> storage.withSupplies(supplies(storage, site)).withPorts(ports(storage.ports(), site));
-            case Switch device -> device.withSupplies(supplies(device, site));
-            default -> element;
+    /// Returns the only switch that a port without `through` could have had, if its site has none now.
+    private Optional<Switch> impliedSwitch(Element device, Port port, DevicePlace place) {
+        boolean isSharedByBmc = device instanceof Host host && host.portSharedWithBmc().isPresent() && !host.ports().contains(port);
+        if (port.through().isPresent() || !isInstalled(device) || isSharedByBmc || !carriers(now, port, place).isEmpty()) {
+            return Optional.empty();
+        }
+        List<Switch> former = carriers(before, port, DevicePlace.of(before, before.find(device.id()).orElse(device)));
+        return former.size() == 1 ? now.find(former.getFirst().id(), Switch.class) : Optional.empty();
+    }
+
+    private static List<Switch> carriers(Topology topology, Port port, DevicePlace place) {
+        return place.switchesOfSite(topology).stream().filter(each -> each.carries(port.network())).toList();
+    }
+
+    private void moveCords(Element device, DevicePlace place, Predicate<ElementId> isTorn) {
+        UnaryOperator<Optional<ElementId>> moved =
+                source -> source.flatMap(old -> isTorn.test(old) ? record(device, old, power.source(old, place)) : source);
+        Element powered = switch (device) {
+            case Pdu pdu -> pdu.withFeed(moved.apply(pdu.feed()));
+            case Equipment equipment -> equipment.withSupplies(
+                    equipment.supplies().stream().map(supply -> SitePower.plugged(supply, moved.apply(supply.source()))).toList());
+            default -> device;
         };
+        if (powered instanceof Host host) {
+            powered = host.withController(host.controller().map(bmc -> bmc.withPower(moved.apply(bmc.power()))));
+        }
+        if (!powered.equals(device)) {
+            draft.put(powered);
+        }
     }
 
-    private List<PowerSupply> supplies(Equipment equipment, ElementId site) {
-        return equipment.supplies().stream().map(supply -> new PowerSupply(supply.source().map(id -> feed(id, site)), supply.outlet()))
-                .toList();
-    }
-
-    private List<Port> ports(List<Port> ports, ElementId site) {
-        return ports.stream().map(port -> port(port, site)).toList();
-    }
-
-    /// The one with the same letter, else the one at the same position, else a new one.
-    private ElementId feed(ElementId source, ElementId site) {
-        return now.find(source, PowerFeed.class).filter(old -> isElsewhere(old, site)).map(old -> {
-            List<PowerFeed> all = now.all(PowerFeed.class).toList();
-            PowerFeed own = in(all, Optional.of(site)).stream()
-                    .filter(feed -> feed.letter().isPresent() && feed.letter().equals(old.letter())).findFirst()
-                    .or(() -> counterpart(all, old, site))
-                    .orElseGet(() -> made.computeIfAbsent(List.of(site, source), _ -> like(old, site)));
-            return replace(old, own);
-        }).orElse(source);
-    }
-
-    private PowerFeed like(PowerFeed old, ElementId site) {
-        Fresh names = fresh.orElseGet(() -> new Fresh(Design.of(now), Design.EMPTY));
-        fresh = Optional.of(names);
-        String name = names.wanted("feed-" + old.letter().map(letter -> letter.toLowerCase(java.util.Locale.ROOT) + "-").orElse("")
-                + now.find(site).map(Element::name).orElseThrow());
-        return new PowerFeed(names.id(PowerFeed.class, name), name, Optional.of(site), old.letter(), Optional.empty(), false);
-    }
-
-    /// Of the switches of its network the one at the same position. In a site without one, the cable does lead to the other site.
-    private Port port(Port port, ElementId site) {
-        return now.find(port.through(), Switch.class).filter(old -> isElsewhere(old, site)).flatMap(old -> {
-            List<Switch> all = now.all(Switch.class).filter(each -> each.carries(port.network())).toList();
-            return counterpart(all, old, site).or(() -> in(all, Optional.of(site)).stream().findFirst())
-                    .map(own -> new Port(port.network(), Optional.of(replace(old, own)), port.address()));
-        }).orElse(port);
-    }
-
-    private ElementId replace(Element old, Element own) {
+    private Optional<ElementId> record(Element device, ElementId old, Optional<ElementId> own) {
+        changed.add(device.id());
         left.add(old);
-        taken.add(own);
-        return own.id();
+        own.filter(id -> !draft.isNew(id)).ifPresent(taken::add);
+        return own;
     }
 
-    private <E extends Element> Optional<E> counterpart(List<E> all, E old, ElementId site) {
-        return in(all, Optional.of(site)).stream().skip(Math.max(0, in(all, PlaceTree.of(now).site(old)).indexOf(old))).findFirst();
+    /// Fencing through the old PDUs follows the power cords.
+    private Design result() {
+        Design result = draft.result();
+        for (Host host : now.all(Host.class).filter(each -> changed.contains(each.id())).toList()) {
+            result = Replugging.rewired(result, host, draft.get(host.id(), Host.class).supplies());
+        }
+        return result;
     }
 
-    private <E extends Element> List<E> in(List<E> all, Optional<ElementId> site) {
-        return all.stream().filter(each -> PlaceTree.of(now).site(each).equals(site)).toList();
+    /// Returns a sentence for the Cable… dialog, if cables have moved.
+    Optional<String> note() {
+        return changed.isEmpty() ? Optional.empty()
+                : Optional.of("Moves the cables of %s from %s to %s.".formatted(names(changed), sites(left), sites(changed)));
     }
 
-    private boolean isElsewhere(Element element, ElementId site) {
-        return PlaceTree.of(now).site(element).filter(other -> !other.equals(site)).isPresent();
+    private String effect() {
+        String verb = Count.form(changed.size(), "is", "are");
+        String state = Collections.disjoint(siteIds(changed), siteIds(left))
+                ? "%s in %s %s still connected to %s of %s".formatted(names(changed), sites(changed), verb, names(left), sites(left))
+                : "%s %s still connected to another site".formatted(names(changed), verb);
+        List<String> purchases = new ArrayList<>();
+        addPurchase(purchases, Switch.class, "switch", "switches");
+        addPurchase(purchases, PowerFeed.class, "power feed", "power feeds");
+        addPurchase(purchases, SiteLink.class, "site link", "site links");
+        return state + (taken.isEmpty() ? "" : ". Suggested connections: " + names(taken))
+                + (purchases.isEmpty() ? "" : ". Reconnecting adds " + Names.listed(purchases));
     }
 
-    private String sites(List<Element> elements) {
-        return names(elements.stream().flatMap(each -> PlaceTree.of(now).site(each).flatMap(now::find).stream()).distinct().toList());
+    private void addPurchase(List<String> purchases, Class<? extends Element> type, String one, String several) {
+        if (!draft.added(type).isEmpty()) {
+            purchases.add(Count.of(draft.added(type).size(), one, several));
+        }
     }
 
-    private static String names(List<Element> elements) {
-        return Names.listed(elements.stream().map(Element::name).toList(), 6);
+    private List<ElementId> siteIds(Collection<ElementId> ids) {
+        return ids.stream().flatMap(id -> PlaceTree.of(now).site(id).stream()).distinct().toList();
+    }
+
+    private String sites(Collection<ElementId> ids) {
+        return names(siteIds(ids));
+    }
+
+    private String names(Collection<ElementId> ids) {
+        return Names.listed(ids.stream().map(id -> draft.get(id, Element.class).name()).toList(), NAMED);
     }
 }

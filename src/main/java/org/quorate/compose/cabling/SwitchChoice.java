@@ -40,7 +40,7 @@ final class SwitchChoice {
         this.draft = draft;
         this.devices = devices;
         topology = draft.original();
-        for (Element element : topology.elements()) {
+        for (Element element : draft.all(Element.class)) {
             Ports.all(element)
                     .forEach(port -> port.through().ifPresent(id -> count(id, port.network(), DevicePlace.of(topology, element))));
         }

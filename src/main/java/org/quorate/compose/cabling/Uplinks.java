@@ -62,7 +62,7 @@ public final class Uplinks {
                 device -> withUplinks(device, device.uplinks().stream().filter(id -> !id.equals(to))));
     }
 
-    private static Switch withUplinks(Switch device, Stream<ElementId> uplinks) {
+    static Switch withUplinks(Switch device, Stream<ElementId> uplinks) {
         return new Switch(device.id(), device.name(), device.place(), device.networks(), device.supplies(), uplinks.toList());
     }
 }

@@ -27,6 +27,8 @@ import org.quorate.model.LocationConstraint.Named;
 import org.quorate.model.LocationConstraint.OnNode;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
@@ -66,7 +68,14 @@ final class Spreading {
         if (copies.stream().noneMatch(Host.class::isInstance)) {
             return moved;
         }
-        return SiteCables.after(before.topology(), moved.apply(copied).topology()).map(Offer::edit).map(moved::then).orElse(moved);
+        Design spread = moved.apply(copied);
+        return SiteCables.after(before.topology(), spread.topology()).map(Offer::edit)
+                .filter(edit -> networkHardware(edit.apply(spread)) == networkHardware(spread)).map(moved::then).orElse(moved);
+    }
+
+    /// Switches and site links are added only if the user accepts them.
+    private static long networkHardware(Design design) {
+        return design.topology().elements().stream().filter(each -> each instanceof Switch || each instanceof SiteLink).count();
     }
 
     private List<Element> hosts(List<Element> copies) {

@@ -16,6 +16,7 @@ import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.cabling.CableChanges;
 import org.quorate.model.Corosync;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
@@ -47,7 +48,9 @@ final class NewSwitch {
             return Verdict.refused("A switch must be in a rack or a site");
         }
         List<Offer> offers = new ArrayList<>();
-        draft.all(Network.class).sorted(Comparator.comparingLong(this::switches).thenComparing(Network::purpose))
+        List<ElementId> direct = DirectCable.all(draft.topology()).stream().map(DirectCable::network).toList();
+        draft.all(Network.class).filter(network -> !direct.contains(network.id()) || switches(network) > 0)
+                .sorted(Comparator.comparingLong(this::switches).thenComparing(Network::purpose))
                 .forEach(network -> offers.add(offer(network, network.name(), place, List.of())));
         offers.add(withClusterNetwork(place));
         for (Network.Purpose purpose : List.of(Network.Purpose.MANAGEMENT, Network.Purpose.STORAGE, Network.Purpose.SERVICE)) {

@@ -71,7 +71,7 @@ final class CableDialog {
         rows.forEach(row -> row.addTo(grid));
         String scope = setup.isForAll() ? "To cable only some hosts, select them first." : "Only the selection is cabled.";
         VBox content = new VBox(12,
-                Labels.wrapped("Existing cables stay, and a switch is added only if none fits the pattern.  " + scope, "muted"), grid,
+                Labels.wrapped("A switch is added only if none fits the pattern. " + scope, "muted"), grid,
                 preview);
         content.setId("cable-dialog");
         content.setPrefWidth(WIDTH);

@@ -1,5 +1,6 @@
 package org.quorate.app.dialog.cabling;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -35,25 +36,26 @@ final class RowControls {
         wanted.setId("cable-" + proposed.id());
         wanted.setMnemonicParsing(false);
         wanted.setSelected(proposed.isWanted());
-        use = Labels.of(use(proposed) + (setup.isNew(proposed) ? " (new)" : ""), "muted");
+        List<CablePattern> patterns = setup.patterns(proposed);
+        use = Labels.of(use(proposed, patterns) + (setup.isNew(proposed) ? " (new)" : ""), "muted");
         subnet = new TextField(proposed.network().subnet().orElse(""));
         subnet.setId("cable-subnet-" + proposed.id());
         subnet.setPromptText("not specified");
         subnet.setAccessibleText("Subnet of " + name);
         subnet.setPrefWidth(SUBNET_WIDTH);
         subnet.disableProperty().bind(wanted.selectedProperty().map(isWanted -> !isWanted || setup.hasFixedSubnet(proposed)));
-        pattern = ChoiceWords.box("cable-pattern-" + proposed.id(), CablePattern.of(proposed.purpose()), this::label, PATTERN_WIDTH);
+        pattern = ChoiceWords.box("cable-pattern-" + proposed.id(), patterns, this::label, PATTERN_WIDTH);
         pattern.setValue(proposed.pattern());
         pattern.setAccessibleText("Pattern of " + name);
         pattern.disableProperty().bind(wanted.selectedProperty().not());
         cables.setMinWidth(COUNT_WIDTH);
     }
 
-    private static String use(CableRow row) {
+    private static String use(CableRow row, List<CablePattern> patterns) {
         return row.link().isPresent() ? "Corosync link " + row.link().getAsInt() : switch (row.purpose()) {
             case CLUSTER -> "Cluster nodes";
             case SERVICE -> "Clients and services";
-            case STORAGE -> "Hosts and arrays";
+            case STORAGE -> patterns.contains(CablePattern.DIRECT) ? "Storage or replication" : "Hosts and arrays";
             case MANAGEMENT -> "BMCs and PDUs";
         };
     }
@@ -66,6 +68,7 @@ final class RowControls {
             case TOP_OF_RACK -> (proposed.isRedundant() ? "Two switches" : "One switch") + " per rack, with uplinks";
             case EXISTING_SWITCH -> "A switch of another network";
             case HOST_PORT -> "BMCs share a port of their host";
+            case DIRECT -> "Direct cable between the two hosts";
         };
     }
 

@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.UncabledQnetd;
 import org.quorate.app.action.Command;
 import org.quorate.app.widget.finding.Mark;
 import org.quorate.compose.addresses.Numbering;
+import org.quorate.compose.cabling.SiteCables;
 import org.quorate.compose.cabling.SpareRings;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -82,6 +84,18 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
         if (!bare.isEmpty()) {
             return StepState.of(Mark.OPEN, "missing for " + (bare.size() == 1 ? bare.getFirst() : bare.size() + " devices"), dialog,
                     "The design specifies no network port for " + Names.listed(bare, MOST_NAMES) + ".").withBrief("missing");
+        }
+        List<String> unequipped = topology.all(Host.class).filter(host -> SiteCables.isStranded(host, topology))
+                .flatMap(host -> PlaceTree.of(topology).site(host).flatMap(topology::find).stream()).map(Element::name).distinct().toList();
+        if (!unequipped.isEmpty()) {
+            String sites = Names.listed(unequipped, MOST_NAMES);
+            return StepState.of(Mark.OPEN, "no switch in " + sites, dialog,
+                    "The hosts in %s are connected to the switches of another site.".formatted(sites)).withBrief("no switch");
+        }
+        List<MissingSiteLinks.Pair> unlinked = MissingSiteLinks.of(facts).all();
+        if (open.isEmpty() && !unlinked.isEmpty()) {
+            return StepState.of(Mark.OPEN, "no link between " + unlinked.getFirst().names(), new Destination.Run(Command.VIEW_HARDWARE),
+                    "To add the link, point at one site and drag a + handle to the other.").withBrief("no site link");
         }
         Optional<UncabledQnetd> qnetd = UncabledQnetd.in(facts).filter(each -> !each.switches().isEmpty());
         if (open.isEmpty() && qnetd.isPresent()) {
