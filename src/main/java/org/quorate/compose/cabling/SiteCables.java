@@ -3,6 +3,7 @@ package org.quorate.compose.cabling;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -84,7 +85,8 @@ public final class SiteCables {
     }
 
     private SiteCables followMoves() {
-        for (Element device : now.elements()) {
+        // Switches come first, so that other devices use the new peer of a moved switch.
+        for (Element device : now.elements().stream().sorted(Comparator.comparing(each -> !(each instanceof Switch))).toList()) {
             Element located = device instanceof Primitive fence
                     ? fence.wiring().flatMap(Primitive.Wiring::unit).flatMap(now::find).orElse(device) : device;
             DevicePlace place = DevicePlace.of(now, located);

@@ -49,7 +49,9 @@ final class SiteSwitches {
         ElementId own = Optional.ofNullable(copies.get(List.of(site, old.id()))).or(() -> existing(old, networks, place, taken))
                 .orElseGet(() -> copy(old, place));
         for (ElementId network : networks) {
-            draft.carry(own, network);
+            if (!draft.get(own, Switch.class).carries(network)) {
+                draft.carry(own, network);
+            }
             SiteLinks.join(draft, site(old).orElseThrow(), site, network, siteCables);
         }
         return own;
@@ -116,11 +118,14 @@ final class SiteSwitches {
             if (!uplinks.contains(uplink) || !place.isApartFrom(site(old))) {
                 continue;
             }
-            Switch upper = draft.get(replace(old, shared(old, original), place.wholeSite(), uplinks), Switch.class);
+            boolean isPair = SwitchPairs.peer(before, former(original)).isPresent();
+            List<ElementId> taken = draft.all(Switch.class).stream()
+                    .filter(each -> uplinks.contains(each.id()) || (isPair && !each.uplinks().isEmpty())).map(Switch::id).toList();
+            Switch upper = draft.get(replace(old, shared(old, original), place.wholeSite(), taken), Switch.class);
             uplinks.set(uplinks.indexOf(uplink), upper.id());
             moved.put(uplink, upper.id());
             draft.put(Uplinks.withUplinks(draft.get(id, Switch.class), uplinks.stream()));
-            if (SwitchPairs.peer(before, former(original)).isPresent() && upper.uplinks().isEmpty()) {
+            if (isPair && upper.uplinks().isEmpty()) {
                 draft.put(Uplinks.with(upper, id));
             }
         }

@@ -7,7 +7,9 @@ import static org.quorate.compose.drop.Room.id;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
+import org.quorate.compose.drop.NewMachine;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.compose.drop.Room;
 import org.quorate.designfile.DesignText;
@@ -91,7 +93,7 @@ class DirectPatternTest {
         assertLeftAlone(setup(design).describe(CablePattern.TWO_SWITCHES).design());
         assertLeftAlone(withArray.result(withArray.proposal()).design());
         assertLeftAlone(Installation.move(design, get(design, Host.class, "n2"), id("west")));
-        assertLeftAlone(Room.best(design, Room.drop(design, PaletteItem.CLUSTER_NODE, Optional.of(id("east")))));
+        assertLeftAlone(NewMachine.beside(new Draft(design, Room.facts(design)), get(design, Host.class, "n1"), "spare").edit().apply(design));
         assertThat(Room.drop(design, PaletteItem.SWITCH, Optional.empty()).choices()).map(Offer::effect)
                 .noneMatch(effect -> effect.endsWith("of ring1"));
     }

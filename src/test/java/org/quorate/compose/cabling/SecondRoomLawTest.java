@@ -67,6 +67,7 @@ class SecondRoomLawTest {
                 softly.assertThat(shape(after.topology().find(device.id()).orElseThrow(), after.topology()))
                         .as("connections of %s", device.name()).isEqualTo(shape(device, before.topology()));
             }
+            softly.assertThat(after.topology().all(Switch.class)).as("switches without power").noneMatch(each -> sources(each).isEmpty());
             softly.assertThat(conditions(after)).as("new conditions").isSubsetOf(open);
             softly.assertThat(MissingSiteLinks.of(Room.facts(after)).all()).as("sites without a link").isEmpty();
             softly.assertThat(Replugging.after(before.topology(), after.topology())).as("second offer").isEmpty();
