@@ -185,7 +185,7 @@ class BlankCanvasTest {
         window.fire("#palette-managed-vm");
         MenuButton role = window.lookup("#field-role").query();
         assertThat(role.getText()).isEqualTo("Managed VM");
-        Frames.after(role.getItems().getFirst()::fire);
+        Frames.after(role.getItems().get(MachineRole.GUEST.ordinal())::fire);
         window.settle();
         picture("role");
 

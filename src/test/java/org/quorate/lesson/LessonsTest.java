@@ -235,7 +235,8 @@ class LessonsTest {
         Design design = start;
         for (String host : List.of("node17", "node18")) {
             Machine machine = design.topology().find(ElementId.of(host), Machine.class).orElseThrow();
-            design = RoleChange.of(design, Facts.of(design.topology()), machine, MachineRole.REMOTE).choices().getFirst().edit()
+            design = RoleChange.of(design, Facts.of(design.topology()), List.of(machine), MachineRole.REMOTE).choices()
+                    .getFirst().edit()
                     .apply(design);
         }
         assertThat(new Judge(large.lesson(), start).score(design).missed()).extracting(Goal::text).containsOnly("the design has no error",

@@ -22,13 +22,14 @@ import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Renaming;
-import org.quorate.text.Names;
+import org.quorate.text.Count;
 
 /// Turns hosts into VMs, or VMs into hosts. Each keeps its id, node, addresses, CPUs and memory.
 public final class MachineConversion {
 
     private final Draft draft;
     private final List<String> effects = new ArrayList<>();
+    private final List<Host> strippedHosts = new ArrayList<>();
     private Design result;
 
     private MachineConversion(Draft draft) {
@@ -38,23 +39,46 @@ public final class MachineConversion {
 
     /// Converts each to the other type. The clauses of the offer list what else changes.
     public static Verdict of(Design design, Facts facts, List<Machine> machines) {
-        MachineConversion conversion = new MachineConversion(new Draft(design, facts));
+        return new MachineConversion(new Draft(design, facts)).converted(machines);
+    }
+
+    /// Converts those that are hosts. The cluster stops a VM that it manages, so none of them stays the target of a fence device or level.
+    static Verdict toManagedVms(Draft draft, List<Machine> machines) {
+        MachineConversion unfencing = new MachineConversion(draft);
+        List<Machine> unfenced = new ArrayList<>();
         for (Machine machine : machines) {
-            Optional<String> refusal = conversion.refusal(machine);
+            Design fenced = unfencing.result;
+            draft.nodeOn(machine).ifPresent(node -> unfencing.removeAllFencing(node.name()));
+            if (!unfencing.result.equals(fenced)) {
+                unfenced.add(machine);
+            }
+        }
+        MachineConversion conversion = new MachineConversion(draft.next(unfencing.result));
+        if (!unfenced.isEmpty()) {
+            conversion.effects.add("No fence device or level targets %s any more".formatted(RoleChange.names(unfenced)));
+        }
+        return conversion.converted(machines.stream().filter(Host.class::isInstance).toList());
+    }
+
+    private Verdict converted(List<Machine> machines) {
+        for (Machine machine : machines) {
+            Optional<String> refusal = refusal(machine);
             if (refusal.isPresent()) {
                 return Verdict.refused(refusal.get());
             }
-            conversion.convert(machine);
+            convert(machine);
         }
-        String label = "Convert %s to %s".formatted(Names.listed(machines.stream().map(Machine::name).toList(), 3),
-                machines.getFirst() instanceof Host ? "VM" : "host");
-        return Verdict
-                .of(new Offer(conversion.effects, Edit.of(label, _ -> conversion.result), machines.stream().map(Machine::id).toList()));
+        if (!strippedHosts.isEmpty()) {
+            effects.addFirst("As %s, %s no rack, cables, power supplies, BMC or watchdog".formatted(Count.form(strippedHosts.size(), "a VM", "VMs"),
+                    RoleChange.names(strippedHosts) + Count.form(strippedHosts.size(), " has", " have")));
+        }
+        String label = "Convert %s to %s".formatted(RoleChange.names(machines), machines.stream().allMatch(Host.class::isInstance) ? "VM" : "host");
+        return Verdict.of(new Offer(effects, Edit.of(label, _ -> result), machines.stream().map(Machine::id).toList()));
     }
 
     private Optional<String> refusal(Machine machine) {
         if (draft.role(machine).isManaged()) {
-            return Optional.of("The cluster starts %s as a VM. Delete its resource first".formatted(machine.name()));
+            return Optional.of("The cluster starts %s as a VM. Change its role first".formatted(machine.name()));
         }
         if (draft.all(Machine.class).anyMatch(other -> other.getClass() != machine.getClass() && other.name().equals(machine.name()))) {
             return Optional.of("A host and a VM have the name %s. Rename one of them first".formatted(machine.name()));
@@ -76,7 +100,7 @@ public final class MachineConversion {
         boolean hasHardware = host.place().isPresent() || host.controller().isPresent() || host.watchdog().isPresent()
                 || !host.supplies().isEmpty() || !ports.equals(host.ports());
         if (hasHardware) {
-            effects.add(host.name() + " has no rack, cables, BMC or watchdog of its own any more");
+            strippedHosts.add(host);
         }
         removeFencing(host, FenceAgent.CONTROLLER, host.controller().isPresent());
         removeFencing(host, FenceAgent.OUTLET, !host.supplies().isEmpty());
@@ -108,6 +132,13 @@ public final class MachineConversion {
                 }
             }
         }
+    }
+
+    private void removeAllFencing(String node) {
+        draft.facts().fencing().devices().stream().filter(device -> device.targets().contains(node))
+                .forEach(device -> removeTarget(device, node));
+        result = Edit.remove("", result.topology().all(FencingLevel.class)
+                .filter(level -> level.target().equals(new FencingLevel.NodeTarget(node))).map(FencingLevel::id).toList()).apply(result);
     }
 
     private void removeTarget(FenceDevice device, String node) {

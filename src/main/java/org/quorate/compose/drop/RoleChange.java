@@ -18,8 +18,12 @@ import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
 import org.quorate.compose.cabling.BondAddress;
 import org.quorate.compose.cabling.PeerPorts;
+import org.quorate.compose.services.AllowedNodes;
+import org.quorate.compose.services.KindChange;
 import org.quorate.compose.services.Location;
+import org.quorate.compose.services.ResourceSelection;
 import org.quorate.fencing.ReconnectDefaults;
+import org.quorate.model.CibRule;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -40,6 +44,8 @@ import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// Gives a host or VM another role in the cluster. A node that stays a node keeps its name, and so its attributes, fence devices, levels
 /// and constraints.
@@ -62,26 +68,45 @@ public final class RoleChange {
         draft = before;
     }
 
-    /// The roles that such a machine can have.
-    public static List<MachineRole> roles(Machine machine) {
-        return machine instanceof Host ? List.of(MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE)
-                : List.of(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
-    }
-
-    /// [org.quorate.compose.impact.Impact] completes the offer's edit, and tells what else it changes.
+    /// Converts the hosts into VMs if the role needs that. [org.quorate.compose.impact.Impact] completes the offer's edit, and tells what
+    /// else it changes.
     ///
-    /// @param wanted one of [#roles]
-    public static Verdict of(Design design, Facts facts, Machine machine, MachineRole wanted) {
-        RoleChange change = new RoleChange(new Draft(design, facts), machine);
-        return change.refusal(wanted).map(Verdict::refused).orElseGet(() -> Verdict.of(change.offer(wanted)));
+    /// @return an offer whose clauses are sentences; the first names the new role
+    public static Verdict of(Design design, Facts facts, List<Machine> machines, MachineRole wanted) {
+        Draft draft = new Draft(design, facts);
+        List<Machine> changing = machines.stream().filter(each -> facts.nodes().role(each.id()) != wanted).toList();
+        if (changing.isEmpty()) {
+            return Verdict.refused(names(machines) + Count.form(machines.size(), " has", " have") + " this role already");
+        }
+        List<String> sentences = new ArrayList<>(List.of(effect(changing, wanted)));
+        if (wanted.isManaged()) {
+            Verdict conversion = MachineConversion.toManagedVms(draft, changing);
+            if (!(conversion instanceof Verdict.Offers offers)) {
+                return conversion;
+            }
+            sentences.addAll(offers.best().clauses());
+            draft = draft.next(offers.best().edit().apply(design));
+        }
+        List<Assumed> assumed = new ArrayList<>();
+        for (Machine machine : changing) {
+            RoleChange change = new RoleChange(draft, draft.find(machine.id(), Machine.class).orElseThrow());
+            Optional<String> refusal = change.refusal(wanted);
+            if (refusal.isPresent()) {
+                return Verdict.refused(refusal.get());
+            }
+            change.become(wanted);
+            draft = change.draft;
+            assumed.addAll(change.assumed);
+        }
+        Design result = draft.design();
+        String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(names(changing))
+                : "Convert %s to %s".formatted(names(changing), Count.form(changing.size(), wanted.term(), wanted.term() + "s"));
+        return Verdict.of(new Offer(sentences, Edit.of(label, _ -> result).assuming(assumed), machines.stream().map(Machine::id).toList()));
     }
 
     private Optional<String> refusal(MachineRole wanted) {
-        if (wanted == role) {
-            return Optional.of(machine.name() + " has this role already");
-        }
         if (role == MachineRole.MEMBER && before.facts().nodes().clusterNodes().size() == 1) {
-            return Optional.of(machine.name() + " is the only cluster node. Add another one first");
+            return Optional.of(machine.name() + " is the only cluster node left. Add another one first");
         }
         boolean needsResourceName = wanted == MachineRole.REMOTE || wanted == MachineRole.GUEST;
         return node.filter(each -> needsResourceName && role == MachineRole.MEMBER)
@@ -90,7 +115,7 @@ public final class RoleChange {
     }
 
     /// The new object of a node is added before its old one is deleted, so that the references to the node stay.
-    private Offer offer(MachineRole wanted) {
+    private void become(MachineRole wanted) {
         if (role.isManaged() && !wanted.isManaged()) {
             standOnPreferredHost();
         }
@@ -114,11 +139,16 @@ public final class RoleChange {
             remove(node.get().element());
         }
         node.flatMap(old -> draft.facts().nodes().find(old.name())).ifPresent(this::removeUselessPreferences);
+        draft.resourceOf(machine).ifPresent(this::admitToClusterNodes);
         assumed.addAll(followClusterSize());
-        Design result = draft.design();
-        String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(machine.name())
-                : "Convert %s to %s".formatted(machine.name(), wanted.term());
-        return new Offer(effect(wanted), Edit.of(label, _ -> result).assuming(List.copyOf(assumed)), List.of(machine.id()));
+    }
+
+    /// In an opt-in cluster, the new connection or VM resource runs only where a constraint admits it.
+    private void admitToClusterNodes(Primitive resource) {
+        if (!draft.facts().locations().isSymmetric() && draft.facts().locations().allowed(resource).isEmpty()) {
+            CibRule rule = CibRule.of("0", CibRule.NodeExpression.of("#kind", "eq", Node.Kind.CLUSTER.attribute()));
+            apply(new AllowedNodes(new ResourceSelection(draft, List.of(resource))).addRule(rule, Optional.empty()));
+        }
     }
 
     /// A VM that the cluster no longer starts needs a host of its own.
@@ -147,12 +177,14 @@ public final class RoleChange {
         return following.stream().map(each -> new Assumed(Reconnection.INTERVAL, now + " for " + each.name())).toList();
     }
 
-    /// A resource cannot prefer a node that its new role bans it from.
+    /// A VM cannot prefer a node that its new role bans it from. For a service, the user is asked.
     private void removeUselessPreferences(Node changed) {
         Facts facts = draft.facts();
+        KindChange change = new KindChange(node.orElseThrow(), changed, facts);
         List<ElementId> useless = new ArrayList<>();
         for (Resource resource : facts.resources().topLevel().filter(each -> !facts.locations().allows(each, changed)).toList()) {
-            if (before.facts().resources().find(resource.name()).filter(old -> before.facts().locations().allows(old, node.orElseThrow()))
+            boolean isAsked = change.suits(resource) && draft.placedWith(resource).isPresent();
+            if (!isAsked && before.facts().resources().find(resource.name()).filter(old -> before.facts().locations().allows(old, node.orElseThrow()))
                     .isPresent()) {
                 useless.addAll(preferences(resource, changed));
             }
@@ -174,8 +206,10 @@ public final class RoleChange {
         NewMachine machines = new NewMachine(draft);
         List<String> addresses = new ArrayList<>(machines.addresses(machine));
         Optional<String> known = address().filter(each -> !each.equals(name));
-        if (known.isPresent() && addresses.isEmpty()) {
+        if (known.isPresent() && addresses.isEmpty() && before.facts().nodes().clusterNodes().isEmpty()) {
             addresses.add(known.get());
+        } else if (known.isPresent() && addresses.isEmpty()) {
+            assumed.add(new Assumed("name resolution", "%s to %s, as the other cluster nodes have no addresses".formatted(name, known.get())));
         } else if (known.isPresent() && machines.portAddress(machine, 0).isEmpty()) {
             Optional<Boolean> isOnLink = isOnFirstLink(known.get());
             if (isOnLink.orElse(true)) {
@@ -321,8 +355,13 @@ public final class RoleChange {
         });
     }
 
-    private String effect(MachineRole wanted) {
-        return machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
+    private static String effect(List<Machine> machines, MachineRole wanted) {
+        String role = wanted == MachineRole.OUTSIDE ? "outside the cluster" : Count.form(machines.size(), Words.aRole(wanted), wanted.term() + "s");
+        return names(machines) + Count.form(machines.size(), " is now ", " are now ") + role;
+    }
+
+    static String names(List<? extends Machine> machines) {
+        return Names.listed(machines.stream().map(Machine::name).toList(), 3);
     }
 
     private void put(Element... elements) {

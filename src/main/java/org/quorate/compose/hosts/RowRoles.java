@@ -64,7 +64,7 @@ final class RowRoles {
         Inventory inventory = new Inventory(design, facts);
         Machine machine = new MachineRow(inventory, kind, conversion.target()).provideMachine();
         Design withMachine = inventory.design();
-        Verdict verdict = RoleChange.of(withMachine, factsOf(withMachine), machine, conversion.wanted());
+        Verdict verdict = RoleChange.of(withMachine, factsOf(withMachine), List.of(machine), conversion.wanted());
         if (verdict.choices().isEmpty()) {
             refusals.put(conversion.row(), verdict.sentence() + ".");
             return;

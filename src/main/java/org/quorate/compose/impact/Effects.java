@@ -21,6 +21,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
@@ -52,6 +53,8 @@ final class Effects {
         after = transition.after();
         this.subjects = subjects;
         addPlaces();
+        add(names(changed(LocationConstraint.class, (old, now) -> !old.rules().equals(now.rules()))), "has an adapted rule",
+                "have adapted rules");
         addDeleted();
         addGoals();
         addPorts();

@@ -15,7 +15,8 @@ public final class Impact {
 
     /// An answer can raise a later question: a deleted VM leaves its services behind.
     private static final List<Function<Transition, Optional<Question>>> QUESTIONS =
-            List.of(OrphanedVms::question, StrandedServices::question, StrayServices::question, LoosePorts::question);
+            List.of(OrphanedVms::question, EvictedServices::byRules, StrandedServices::question, EvictedServices::byBalance,
+                    StrayServices::question, LoosePorts::question);
 
     private final Transition transition;
     private final Edit edit;

@@ -6,7 +6,7 @@ import org.quorate.model.edit.Edit;
 /// A choice that an edit leaves to the user.
 ///
 /// @param reason  one sentence without a full stop: `timetable runs only on guest1`
-/// @param answers the default is first
+/// @param answers the default is first, and never deletes a service
 public record Question(String reason, List<Answer> answers) {
 
     public Question {

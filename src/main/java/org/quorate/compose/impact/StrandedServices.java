@@ -67,7 +67,7 @@ final class StrandedServices {
         return transition.changes(home) && transition.successor(home).filter(now -> locations.allows(service, now)).isEmpty();
     }
 
-    /// A service inside a VM is deleted with it by default. One on a host is moved.
+    /// The deletion is the last answer, so that it is never the default.
     private Question question() {
         List<String> names = stranded.stream().map(transition::name).toList();
         boolean hasVms = stranded.stream().anyMatch(each -> transition.vm(each).isPresent());
@@ -79,12 +79,10 @@ final class StrandedServices {
                 answers.add(new Question.Answer("Move " + what, node.name(), Edit.of("", design -> moved(design, Optional.of(node)))));
             }
         }
-        boolean isInsideVms = lost.stream().allMatch(node -> node.kind() == Node.Kind.GUEST
-                || transition.before().topology().find(node.machine(), VirtualMachine.class).isPresent());
         boolean areMachinesKept = lost.stream().allMatch(node -> transition.after().topology().find(node.machine(), Machine.class)
                 .isPresent());
         String delete = areMachinesKept ? "Delete " : "Also delete ";
-        answers.add(isInsideVms ? 0 : answers.size(), new Question.Answer(delete + what, deletion()));
+        answers.add(new Question.Answer(delete + what, deletion()));
         return new Question(Transition.listed(names, "is", "are") + " meant to run only on "
                 + Transition.listed(lost.stream().map(Node::name).toList()), answers);
     }

@@ -63,7 +63,9 @@ final class StrayServices {
         if (guest.isEmpty() || preferred.contains(guest.get())) {
             return false;
         }
-        if (old.flatMap(transition::successor).equals(guest)) {
+        boolean wasOtherNode = transition.before().facts().locations().allowed(earlier).stream()
+                .anyMatch(node -> transition.changes(node) && transition.successor(node).equals(guest));
+        if (wasOtherNode || old.flatMap(transition::successor).equals(guest)) {
             return false;
         }
         return transition.displaces(service) || !facts.guests().inside(guest.get()).isEmpty();

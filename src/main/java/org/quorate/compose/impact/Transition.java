@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Nodes;
 import org.quorate.compose.Draft;
+import org.quorate.compose.services.KindChange;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
@@ -40,6 +41,11 @@ record Transition(Draft before, Draft after) {
         return successor(node).filter(now -> now.kind() == node.kind()).isEmpty();
     }
 
+    List<KindChange> kindChanges() {
+        return before.facts().nodes().all().stream().filter(this::changes)
+                .flatMap(old -> successor(old).map(now -> new KindChange(old, now, after.facts())).stream()).toList();
+    }
+
     Optional<Resource> earlier(Resource resource) {
         return before.facts().topology().find(resource.id(), Resource.class);
     }
@@ -69,11 +75,12 @@ record Transition(Draft before, Draft after) {
                 .flatMap(each -> facts.locations().preferred(each).stream()).distinct().toList();
     }
 
-    /// Whether the node or the constraints of a service change. Otherwise it can move only because Pacemaker balances the nodes.
+    /// Whether a service loses its node, or its constraints change. Otherwise it can move only because Pacemaker balances the nodes.
     boolean displaces(Resource service) {
         Resource earlier = earlier(service).orElseThrow();
-        return place(before, earlier).map(this::changes).orElse(true) || detaches(service)
-                || !preferred(before, earlier).equals(preferred(after, service))
+        List<String> preferred = preferred(after, service).stream().map(Node::name).sorted().toList();
+        return place(before, earlier).flatMap(this::successor).filter(node -> after.facts().locations().allows(service, node)).isEmpty()
+                || detaches(service) || !preferred(before, earlier).stream().map(Node::name).sorted().toList().equals(preferred)
                 || before.facts().locations().of(earlier).size() != after.facts().locations().of(service).size();
     }
 

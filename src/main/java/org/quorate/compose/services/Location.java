@@ -188,11 +188,10 @@ public final class Location {
                 && rules.stream().anyMatch(rule -> rulesOut(rule, node))).findFirst();
     }
 
-    private static boolean rulesOut(CibRule rule, Node node) {
+    private boolean rulesOut(CibRule rule, Node node) {
         boolean ban = rule.score().map(Score::new).flatMap(Score::value).filter(value -> value <= -Score.LIMIT).isPresent();
-        return ban && rule.expressions().size() == 1 && rule.expressions().getFirst() instanceof CibRule.NodeExpression expression
-                && expression.attribute().equals("#kind") && expression.value().isPresent()
-                && expression.operation().equals(expression.value().get().equals(node.kindAttribute()) ? "eq" : "ne");
+        return ban && rule.attributes().anyMatch("#kind"::equals)
+                && draft.facts().preferences().matching(rule).containsAll(draft.facts().nodes().of(node.kind()).toList());
     }
 
     /// changes the strongest statement that there is, and takes away those that it contradicts or doubles

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.model.CibRule;
+import org.quorate.model.CibRule.NodeExpression;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -22,10 +23,12 @@ import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Titles;
 
-/// Nodes that are chosen together: all of one kind, or all in a rack or site.
+/// Nodes that are chosen together: all of some kinds, or all in a rack or site.
 ///
-/// @param kind present if the group also includes nodes that are added later
-public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> kind) {
+/// @param kindTest present if the group also includes nodes that are added later; it holds for the nodes of the group
+public record NodeGroup(String title, List<String> nodes, Optional<NodeExpression> kindTest) {
+
+    private static final String KIND = "#kind";
 
     /// Returns the groups that have a node on which the selected resources can run.
     public static List<NodeGroup> of(ResourceSelection selection) {
@@ -34,8 +37,11 @@ public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> ki
                 .toList();
         List<NodeGroup> groups = new ArrayList<>();
         for (Node.Kind kind : Node.Kind.values()) {
-            groups.add(new NodeGroup("All " + kind.term() + "s", names(eligible, node -> node.kind() == kind), Optional.of(kind)));
+            groups.add(new NodeGroup("All " + kind.term() + "s", names(eligible, node -> node.kind() == kind),
+                    Optional.of(NodeExpression.of(KIND, "eq", kind.attribute()))));
         }
+        groups.add(new NodeGroup("All remote and guest nodes", names(eligible, node -> !node.isClusterNode()),
+                Optional.of(NodeExpression.of(KIND, "ne", Node.Kind.CLUSTER.attribute()))));
         for (Element place : Stream.<Element>concat(topology.all(Site.class), topology.all(Rack.class)).toList()) {
             List<String> inside = names(eligible, node -> node.kind() != Node.Kind.GUEST && isIn(node.machine(), place, topology));
             groups.add(new NodeGroup("Nodes in " + Titles.brief(Term.of(place).one() + " " + place.name()), inside, Optional.empty()));
@@ -56,8 +62,8 @@ public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> ki
     public Edit restrict(ResourceSelection selection) {
         return Edit.of("Change allowed nodes of " + selection.title(), design -> {
             Design open = withoutRestriction(selection).apply(design);
-            if (kind.isPresent()) {
-                return kindRule(selection.in(open), kind.get()).apply(open);
+            if (kindTest.isPresent()) {
+                return kindRule(selection.in(open), kindTest.get()).apply(open);
             }
             Design listed = new AllowedNodes(selection.in(open)).add(nodes).apply(open);
             return new AllowedNodes(selection.in(listed)).restrict(true).apply(listed);
@@ -76,20 +82,22 @@ public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> ki
         return allowed.restrict(false).then(Edit.remove("", obsolete));
     }
 
+    /// It can have exceptions for single nodes, after a change of role.
     private static boolean isKindRule(LocationConstraint constraint, Resource resource, ResourceSelection selection) {
         boolean isOwn = constraint.subject() instanceof Named(String name) && selection.facts().resources().isIn(name, resource);
-        return isOwn && Stream.of(Node.Kind.values()).anyMatch(each -> constraint.rules().equals(List.of(rule(selection, each))));
+        Optional<String> score = Optional.of(selection.facts().locations().isSymmetric() ? Score.MINUS_INFINITY.text() : "0");
+        return isOwn && constraint.rules().size() == 1 && constraint.rules().stream()
+                .anyMatch(rule -> rule.id().isEmpty() && rule.score().equals(score) && rule.role().isEmpty() && rule.dates().findAny().isEmpty()
+                        && rule.attributes().filter(name -> !name.equals("#uname")).toList().equals(List.of(KIND)));
     }
 
     /// The other nodes may lack the resource's software, so Pacemaker must not probe it there.
-    private static Edit kindRule(ResourceSelection selection, Node.Kind kind) {
-        String discovery = selection.facts().locations().isSymmetric() ? "never" : "exclusive";
-        return new AllowedNodes(selection).addRule(rule(selection, kind), Optional.of(discovery));
-    }
-
-    private static CibRule rule(ResourceSelection selection, Node.Kind kind) {
-        return selection.facts().locations().isSymmetric()
-                ? CibRule.of(Score.MINUS_INFINITY.text(), CibRule.NodeExpression.of("#kind", "ne", kind.attribute()))
-                : CibRule.of("0", CibRule.NodeExpression.of("#kind", "eq", kind.attribute()));
+    private static Edit kindRule(ResourceSelection selection, NodeExpression test) {
+        AllowedNodes allowed = new AllowedNodes(selection);
+        if (!selection.facts().locations().isSymmetric()) {
+            return allowed.addRule(CibRule.of("0", test), Optional.of("exclusive"));
+        }
+        NodeExpression others = NodeExpression.of(KIND, test.operation().equals("eq") ? "ne" : "eq", test.value().orElseThrow());
+        return allowed.addRule(CibRule.of(Score.MINUS_INFINITY.text(), others), Optional.of("never"));
     }
 }

@@ -9,6 +9,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.analysis.MachineRole;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -40,7 +41,7 @@ class ChangeOfMindTest {
         window.select(ElementId.of("guest1"));
         window.settle();
         MenuButton role = window.lookup("#field-role").query();
-        Frames.after(role.getItems().get(1)::fire);
+        Frames.after(role.getItems().get(MachineRole.OPAQUE.ordinal())::fire);
     }
 
     @Test
@@ -70,13 +71,35 @@ class ChangeOfMindTest {
         Design before = open(window);
         convertToManagedVm(window);
         assertThat(window.design()).isSameAs(before);
-        assertThat(window.labels("#role-result")).containsExactly("guest1 keeps its role.");
+        assertThat(window.labels("#role-result")).containsExactly("No role was changed.");
 
         window.dialogs().willFill(form -> ((ComboBox<?>) form.lookup("#impact-destination")).getSelectionModel().select(1));
         window.dialogs().willAnswer("Move timetable");
         convertToManagedVm(window);
         assertThat(window.labels("#role-result")).singleElement().asString().contains("now a managed VM", "timetable moves to node1.");
         assertThat(window.session().steps()).containsExactly("Convert guest1 to managed VM");
+    }
+
+    @Test
+    void twoRemoteHostsBecomeGuestsInOneStep(TestWindow window) throws Exception {
+        window.open(TestWindow.read(Path.of("src/test/resources/cases/meeting/remote-to-guest.yaml")));
+        Design before = window.design();
+        window.select(Room.id(before, Host.class, "play1"));
+        window.settle();
+        window.select(Room.id(before, Host.class, "play1"), Room.id(before, Host.class, "play2"));
+        window.settle();
+        window.dialogs().willAgree();
+        MenuButton role = window.lookup("#field-role").query();
+        assertThat(window.lookup(".inspector-body").queryAll()).as("hidden boxes that take clicks")
+                .noneMatch(box -> !box.isManaged() && box.contains(1, 1));
+        Frames.after(role.getItems().get(MachineRole.GUEST.ordinal())::fire);
+
+        assertThat(window.session().steps()).containsExactly("Convert play1 and play2 to guest nodes");
+        assertThat(window.labels("#role-result")).singleElement().asString().contains("play1 and play2 are now guest nodes",
+                "no rack, cables, power supplies, BMC or watchdog", "playout stays on play1", "fence-play1");
+        assertThat(Room.allowed(window.design(), "playout")).containsExactly("play1", "play2");
+        window.run(Command.UNDO);
+        assertThat(window.design()).isSameAs(before);
     }
 
     @Test
@@ -89,7 +112,7 @@ class ChangeOfMindTest {
         convertToManagedVm(window);
 
         assertThat(window.design()).isSameAs(beyondLimit);
-        assertThat(window.labels("#role-result")).containsExactly("guest1 keeps its role.");
+        assertThat(window.labels("#role-result")).containsExactly("No role was changed.");
     }
 
     @Test

@@ -41,6 +41,9 @@ import org.xml.sax.InputSource;
 class ChangeOfMindLawTest {
 
     private static final int STEPS = 8;
+    private static final List<MachineRole> HOST_ROLES = List.of(MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
+    private static final List<MachineRole> VM_ROLES =
+            List.of(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
     private static final Set<String> NAMED_BY_ID = Set.of("primitive", "group", "clone");
 
     @Test
@@ -102,16 +105,19 @@ class ChangeOfMindLawTest {
         return Edit.put("New subnet", Components.with(Room.get(design, Network.class, name), "subnet", Optional.of(subnet.toString())));
     }
 
-    /// Each question gets its default answer.
+    /// The service of a VM that is no longer a node is deleted. Each other question gets its default answer.
     private static Edit newRole(Sketch sketch, Design design, Random random) {
         Sketch.Box box = Sketch.any(sketch.boxes.subList(1, sketch.boxes.size()), random);
         Machine machine = box.in(design);
         MachineRole old = box.role;
-        box.role = Sketch.any(RoleChange.roles(machine).stream().filter(role -> role != old).toList(), random);
+        box.role = Sketch.any((box.isVm() ? VM_ROLES : HOST_ROLES).stream().filter(role -> role != old).toList(), random);
         sketch.dropWhatCannotStay();
         Facts facts = Room.facts(design);
-        Edit edit = RoleChange.of(design, facts, machine, box.role).choices().getFirst().edit();
-        return Edit.of(old + " to " + box.role, Impact.of(design, facts, edit, List.of(machine.id())).edit()::apply);
+        Edit edit = RoleChange.of(design, facts, List.of(machine), box.role).choices().getFirst().edit();
+        Impact impact = Impact.of(design, facts, edit, List.of(machine.id()));
+        Impact answered = impact.question().stream().flatMap(question -> question.answers("Delete service" + box.number).stream()).findFirst()
+                .map(impact::with).orElse(impact);
+        return Edit.of(old + " to " + box.role, answered.edit()::apply);
     }
 
     /// One line for each value of the CIB and of corosync.conf, without ids and order. The resource of a VM counts by the VM's name.

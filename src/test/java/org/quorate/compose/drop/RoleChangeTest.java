@@ -145,8 +145,8 @@ class RoleChangeTest {
         Offer drawn = Room.drop(Room.design(), item, Optional.empty()).choices().getFirst();
         Design design = drawn.edit().apply(Room.design());
         Machine machine = design.topology().find(drawn.shows().getFirst(), Machine.class).orElseThrow();
-        for (MachineRole first : RoleChange.roles(machine)) {
-            for (MachineRole second : RoleChange.roles(machine)) {
+        for (MachineRole first : MachineRole.values()) {
+            for (MachineRole second : MachineRole.values()) {
                 Design changed = changed(changed(design, machine.id(), first), machine.id(), second);
                 Design after = DesignText.parse("changed", DesignText.print(changed, Comments.NONE)).design();
 
@@ -164,7 +164,7 @@ class RoleChangeTest {
     }
 
     private static Verdict change(Design design, ElementId machine, MachineRole role) {
-        return RoleChange.of(design, facts(design), design.topology().find(machine, Machine.class).orElseThrow(), role);
+        return RoleChange.of(design, facts(design), List.of(design.topology().find(machine, Machine.class).orElseThrow()), role);
     }
 
     private static Design changed(Design design, ElementId machine, MachineRole role) {

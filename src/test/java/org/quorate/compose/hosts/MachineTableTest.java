@@ -222,7 +222,8 @@ class MachineTableTest {
     @Test
     void aConversionIsTheSameAsInTheInspector() {
         Host remote = named(Host.class, "remote1");
-        Design inInspector = RoleChange.of(THREE, facts(), remote, MachineRole.MEMBER).choices().getFirst().edit().apply(THREE);
+        Design inInspector = RoleChange.of(THREE, facts(), List.of(remote), MachineRole.MEMBER).choices().getFirst().edit()
+                .apply(THREE);
 
         enter(3, "role", "Cluster node");
 

@@ -52,7 +52,7 @@ class ImpactTest {
     }
 
     private static Impact converting(Design design, String name, MachineRole role) {
-        Offer offer = RoleChange.of(design, Room.facts(design), Room.get(design, Machine.class, name), role).choices().getFirst();
+        Offer offer = RoleChange.of(design, Room.facts(design), List.of(Room.get(design, Machine.class, name)), role).choices().getFirst();
         return Impact.of(design, Room.facts(design), offer.edit(), offer.shows());
     }
 
@@ -68,9 +68,10 @@ class ImpactTest {
     @Test
     void aManagedVmTakesOverTheGoalOfItsDeletedService() throws Exception {
         Design design = read(school());
-        Impact impact = converting(design, "guest1", MachineRole.OPAQUE);
+        Impact asked = converting(design, "guest1", MachineRole.OPAQUE);
+        Impact impact = answered(asked, "Delete timetable", "");
 
-        assertThat(verbs(impact)).containsExactly("Delete timetable", "Move timetable");
+        assertThat(verbs(asked)).containsExactly("Move timetable", "Delete timetable");
         assertThat(impact.effects()).containsExactly("Also deleted: timetable and 1 constraint",
                 "vm-guest1 takes over the goal of timetable");
         assertThat(impact.edit().apply(design).goals()).containsExactly(design.goals().getFirst().withServices(List.of("vm-guest1")));
@@ -78,7 +79,8 @@ class ImpactTest {
 
     @Test
     void theGoalOfADeletedGuestsServiceIsNamed() throws Exception {
-        assertThat(deleting(read(school()), Machine.class, "guest1").effects()).contains("The goal of timetable is deleted");
+        assertThat(answered(deleting(read(school()), Machine.class, "guest1"), "Also delete timetable", "").effects())
+                .contains("The goal of timetable is deleted");
     }
 
     @Test
@@ -93,7 +95,7 @@ class ImpactTest {
         assertThat(toGuest.edit().apply(design).goals()).isEqualTo(design.goals());
         assertThat(Room.allowed(answered(impact, "Move services", "any cluster node").edit().apply(design), "timetable"))
                 .containsExactly("node1", "kvm-b", "node3");
-        assertThat(impact.edit().apply(design).topology().named(Primitive.class, "cache")).isEmpty();
+        assertThat(answered(impact, "Also delete services", "").edit().apply(design).topology().named(Primitive.class, "cache")).isEmpty();
     }
 
     @Test
@@ -119,8 +121,9 @@ class ImpactTest {
 
     @Test
     void vmsThatOnlyTheBalanceMovesAreNotNamed() {
-        assertThat(deleting(FixedDesigns.named("three-node-remotes-guests"), Machine.class, "guest1").effects())
-                .noneMatch(sentence -> sentence.contains("move"));
+        Impact impact = deleting(FixedDesigns.named("three-node-remotes-guests"), Machine.class, "guest1");
+
+        assertThat(answered(impact, "Also delete web-1", "").effects()).noneMatch(sentence -> sentence.contains("move"));
     }
 
     @Test
@@ -188,7 +191,7 @@ class ImpactTest {
         Impact impact = deleting(design, Machine.class, "node1");
 
         assertThat(verbs(impact)).containsExactly("Also delete guest1", "Move guest1");
-        assertThat(verbs(answered(impact, "Also delete guest1", ""))).startsWith("Also delete timetable");
+        assertThat(verbs(answered(impact, "Also delete guest1", ""))).containsExactly("Move timetable", "Also delete timetable");
         assertThat(answered(impact, "Move guest1", "remote2").effects()).contains("guest1 moves to remote2");
     }
 

@@ -18,7 +18,8 @@ class NodeGroupTest {
         Design start = Room.designs().property("symmetric-cluster", symmetric).confine("web", "node2").design();
         List<NodeGroup> groups = NodeGroup.of(Room.select(start, "web"));
         assertThat(groups).extracting(group -> group.title() + group.nodes()).containsExactly("All cluster nodes[node1, node2]",
-                "All remote nodes[remote1]", "All guest nodes[guest1, guest2]", "Nodes in site hall[node1, node2, remote1]",
+                "All remote nodes[remote1]", "All guest nodes[guest1, guest2]", "All remote and guest nodes[remote1, guest1, guest2]",
+                "Nodes in site hall[node1, node2, remote1]",
                 "Nodes in rack-a[node1, node2]", "Nodes in rack-b[remote1]");
 
         for (NodeGroup first : groups) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -160,6 +161,8 @@ public final class InspectorPanel implements Panel {
         List.of(fields, summary, parameters, body, explanations).forEach(box -> box.getStyleClass().add("inspector-body"));
         List.of(identity, parameters, body).forEach(box -> box.managedProperty().bind(Bindings.isNotEmpty(box.getChildren())));
         summary.managedProperty().bind(nodeSections.managedProperty().and(Bindings.isNotEmpty(summary.getChildren())));
+        // A box that leaves the layout keeps its last bounds, and would take the clicks on the fields below it.
+        List.of(identity, summary, parameters, body).forEach(box -> box.setPickOnBounds(false));
         fields.addEventHandler(ActionEvent.ACTION, this::rememberFold);
         lock.setId("inspector-lock");
         lock.setGraphic(new FontIcon("mdi2l-lock-outline"));
@@ -275,6 +278,7 @@ public final class InspectorPanel implements Panel {
         } else if (elements.stream().map(Element::getClass).distinct().count() > 1 && elements.stream().allMatch(Constraint.class::isInstance)) {
             elements.stream().collect(Collectors.groupingBy(Element::getClass, LinkedHashMap::new, Collectors.toList())).values().forEach(this::buildConstraints);
         } else if (elements.stream().map(Element::getClass).distinct().count() > 1) {
+            buildRole(elements);
             buildTally(elements);
         } else {
             if (elements.size() > 1) {
@@ -398,9 +402,7 @@ public final class InspectorPanel implements Panel {
     /// Name, role and agent come first and the agent's parameters next, also where they belong to a part of the object.
     private void buildForms(List<Element> elements, List<Element> parts) {
         addSections(formOf(elements.getFirst()), elements);
-        if (elements.size() == 1) {
-            buildRole(elements.getFirst());
-        }
+        buildRole(elements);
         Optional<Region> machineForm = elements.getFirst() instanceof Machine ? Optional.of((Region) body.getChildren().getFirst()) : Optional.empty();
         for (Element part : parts) {
             Form<?> form = formOf(part).asPart();
@@ -453,10 +455,11 @@ public final class InspectorPanel implements Panel {
         return shown.node();
     }
 
-    private void buildRole(Element element) {
-        Optional<ElementId> machine = element instanceof Machine ? Optional.of(element.id()) : References.machine(element);
-        if (session.design().topology().find(machine, Machine.class).isPresent()) {
-            Runnable showRole = () -> session.design().topology().find(machine, Machine.class).ifPresent(role::show);
+    private void buildRole(List<Element> elements) {
+        List<ElementId> ids = elements.stream().map(each -> References.machine(each).orElse(each.id())).distinct().toList();
+        Supplier<List<Machine>> machines = () -> ids.stream().flatMap(id -> session.design().topology().find(id, Machine.class).stream()).toList();
+        if (machines.get().size() == ids.size()) {
+            Runnable showRole = () -> role.show(machines.get());
             shows.add(showRole);
             showRole.run();
             identity.getChildren().add(role.row());

@@ -9,6 +9,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.impact.ImpactDialog;
 import org.quorate.app.document.DesignSession;
@@ -23,11 +24,11 @@ import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.impact.Impact;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.text.Names;
 
-/// Shows and changes the role of a host or VM. It is a menu, because an arrow key in a list would convert the machine at each step.
-final class RoleField implements Editor<Machine> {
+/// Shows and changes the role of hosts and VMs. It is a menu, because an arrow key in a list would convert the machine at each step.
+final class RoleField implements Editor<List<Machine>> {
 
     private final DesignSession session;
     private final Selection selection;
@@ -36,7 +37,7 @@ final class RoleField implements Editor<Machine> {
     private final Label result = Labels.wrapped("", "muted");
     private final VBox row;
     private Design resultAppliesTo = Design.EMPTY;
-    private Optional<ElementId> shown = Optional.empty();
+    private List<ElementId> shown = List.of();
 
     RoleField(DesignSession session, Selection selection, Dialogs dialogs) {
         questions = new ImpactDialog(session, dialogs);
@@ -62,18 +63,19 @@ final class RoleField implements Editor<Machine> {
     }
 
     @Override
-    public void show(Machine machine) {
-        if (!session.isAt(resultAppliesTo) || !shown.equals(Optional.of(machine.id()))) {
+    public void show(List<Machine> machines) {
+        List<ElementId> ids = machines.stream().map(Machine::id).toList();
+        if (!session.isAt(resultAppliesTo) || !shown.equals(ids)) {
             result.setText("");
         }
-        shown = Optional.of(machine.id());
-        MachineRole present = session.facts().nodes().role(machine.id());
-        button.setText(title(machine, present));
+        shown = ids;
+        List<MachineRole> present = ids.stream().map(session.facts().nodes()::role).distinct().toList();
+        button.setText(present.size() == 1 ? title(present.getFirst()) : "Different roles");
         button.getItems().clear();
-        for (MachineRole role : RoleChange.roles(machine)) {
-            MenuItem item = new MenuItem(title(machine, role));
-            item.setDisable(role == present);
-            item.setOnAction(_ -> change(machine, role));
+        for (MachineRole role : MachineRole.values()) {
+            MenuItem item = new MenuItem(title(role));
+            item.setDisable(present.equals(List.of(role)));
+            item.setOnAction(_ -> change(machines, role));
             button.getItems().add(item);
         }
     }
@@ -84,35 +86,39 @@ final class RoleField implements Editor<Machine> {
         button.getItems().clear();
     }
 
-    private void change(Machine machine, MachineRole role) {
-        Verdict verdict = RoleChange.of(session.design(), session.facts(), machine, role);
-        String outcome = verdict instanceof Verdict.Offers offers ? commit(machine, offers.best()) : verdict.sentence() + ".";
+    private void change(List<Machine> machines, MachineRole role) {
+        Verdict verdict = RoleChange.of(session.design(), session.facts(), machines, role);
+        String outcome = verdict instanceof Verdict.Offers offers ? commit(offers.best()) : verdict.sentence() + ".";
         resultAppliesTo = session.design();
         result.setText(outcome);
         button.requestFocus();
     }
 
     /// Returns what has happened.
-    private String commit(Machine machine, Offer offer) {
-        Optional<Impact> impact = questions.ask(offer.edit(), List.of(machine.id()));
+    private String commit(Offer offer) {
+        Optional<Impact> impact = questions.ask(offer.edit(), offer.shows());
         if (impact.isEmpty() || !session.commit(impact.get().edit())) {
-            return machine.name() + " keeps its role.";
+            return "No role was changed.";
         }
-        selection.set(machine.id());
-        List<String> sentences = new ArrayList<>(List.of(offer.effect()));
+        selection.set(offer.shows());
+        List<String> sentences = new ArrayList<>(offer.clauses());
         sentences.addAll(impact.get().effects(session.design(), session.facts()));
+        List<String> unfenced = offer.shows().stream().flatMap(id -> session.facts().nodes().on(id).stream())
+                .filter(session.facts().fencing()::leavesOut).map(Node::name).toList();
+        if (!unfenced.isEmpty()) {
+            sentences.add("Set up fencing for " + Names.listed(unfenced, 3));
+        }
         return ImpactDialog.text(sentences);
     }
 
     /// The role's name in the palette.
-    private static String title(Machine machine, MachineRole role) {
-        PaletteItem item = switch (role) {
-            case MEMBER -> PaletteItem.CLUSTER_NODE;
-            case REMOTE -> PaletteItem.REMOTE_NODE;
-            case GUEST -> PaletteItem.GUEST_NODE;
-            case OPAQUE -> PaletteItem.MANAGED_VM;
-            case OUTSIDE -> machine instanceof Host ? PaletteItem.HOST : PaletteItem.VIRTUAL_MACHINE;
+    private static String title(MachineRole role) {
+        return switch (role) {
+            case MEMBER -> PaletteItem.CLUSTER_NODE.title();
+            case REMOTE -> PaletteItem.REMOTE_NODE.title();
+            case GUEST -> PaletteItem.GUEST_NODE.title();
+            case OPAQUE -> PaletteItem.MANAGED_VM.title();
+            case OUTSIDE -> "None";
         };
-        return item.title();
     }
 }

@@ -41,7 +41,7 @@ final class RuleButtons extends VBox {
         group.setId("restrict-to-group");
         rule.setId("add-location-rule");
         connectivity.setId("require-connectivity");
-        Hints.on(group, "Allows only all cluster, remote or guest nodes, or the nodes that are now in a rack or site.");
+        Hints.on(group, "Allows only some kinds of node, or the nodes that are now in a rack or site.");
         buttons.getChildren().addFirst(addNode);
         getChildren().add(buttons);
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {
