@@ -69,10 +69,12 @@ public final class MachineConversion {
             convert(machine);
         }
         if (!strippedHosts.isEmpty()) {
-            effects.addFirst("As %s, %s no rack, cables, power supplies, BMC or watchdog".formatted(Count.form(strippedHosts.size(), "a VM", "VMs"),
+            effects.addFirst("As %s, %s no rack, cables, power supplies, BMC or watchdog".formatted(Count.form(strippedHosts.size(), "a VM",
+                    "VMs"),
                     RoleChange.names(strippedHosts) + Count.form(strippedHosts.size(), " has", " have")));
         }
-        String label = "Convert %s to %s".formatted(RoleChange.names(machines), machines.stream().allMatch(Host.class::isInstance) ? "VM" : "host");
+        String label = "Convert %s to %s".formatted(RoleChange.names(machines), machines.stream().allMatch(Host.class::isInstance) ? "VM"
+                : "host");
         return Verdict.of(new Offer(effects, Edit.of(label, _ -> result), machines.stream().map(Machine::id).toList()));
     }
 

@@ -184,7 +184,8 @@ public final class RoleChange {
         List<ElementId> useless = new ArrayList<>();
         for (Resource resource : facts.resources().topLevel().filter(each -> !facts.locations().allows(each, changed)).toList()) {
             boolean isAsked = change.suits(resource) && draft.placedWith(resource).isPresent();
-            if (!isAsked && before.facts().resources().find(resource.name()).filter(old -> before.facts().locations().allows(old, node.orElseThrow()))
+            if (!isAsked && before.facts().resources().find(resource.name()).filter(old -> before.facts().locations().allows(old, node
+                    .orElseThrow()))
                     .isPresent()) {
                 useless.addAll(preferences(resource, changed));
             }
@@ -209,7 +210,8 @@ public final class RoleChange {
         if (known.isPresent() && addresses.isEmpty() && before.facts().nodes().clusterNodes().isEmpty()) {
             addresses.add(known.get());
         } else if (known.isPresent() && addresses.isEmpty()) {
-            assumed.add(new Assumed("name resolution", "%s to %s, as the other cluster nodes have no addresses".formatted(name, known.get())));
+            assumed.add(new Assumed("name resolution", "%s to %s, as the other cluster nodes have no addresses".formatted(name, known
+                    .get())));
         } else if (known.isPresent() && machines.portAddress(machine, 0).isEmpty()) {
             Optional<Boolean> isOnLink = isOnFirstLink(known.get());
             if (isOnLink.orElse(true)) {
@@ -356,7 +358,8 @@ public final class RoleChange {
     }
 
     private static String effect(List<Machine> machines, MachineRole wanted) {
-        String role = wanted == MachineRole.OUTSIDE ? "outside the cluster" : Count.form(machines.size(), Words.aRole(wanted), wanted.term() + "s");
+        String role = wanted == MachineRole.OUTSIDE ? "outside the cluster" : Count.form(machines.size(), Words.aRole(wanted), wanted.term()
+                + "s");
         return names(machines) + Count.form(machines.size(), " is now ", " are now ") + role;
     }
 

@@ -49,10 +49,12 @@ final class EvictedServices {
         }
         String rules = Count.form(Set.copyOf(names).size(), "rule", "rules");
         String reason = "The location %s %s would %s %s %s %s".formatted(rules, Transition.listed(names),
-                areBanned ? "ban" : "change the score of", Transition.listed(services), areBanned ? "from" : "on", Transition.listed(nodes));
+                areBanned ? "ban" : "change the score of", Transition.listed(services), areBanned ? "from" : "on", Transition.listed(
+                        nodes));
         Edit adapting = adaptations.reversed().stream().reduce(Edit::then).orElseThrow();
         return Optional.of(new Question(reason,
-                List.of(new Question.Answer("Adapt " + rules, adapting), new Question.Answer("Do not adapt", Edit.of("", design -> design)))));
+                List.of(new Question.Answer("Adapt " + rules, adapting), new Question.Answer("Do not adapt", Edit.of("",
+                        design -> design)))));
     }
 
     private static boolean isDrawnTo(Node node, Resource service, Transition transition) {
@@ -85,7 +87,8 @@ final class EvictedServices {
             }
         }
         Draft result = kept.after();
-        return names.isEmpty() ? Optional.empty() : Optional.of(new Question(Transition.listed(names) + " would start on another node for balance",
+        return names.isEmpty() ? Optional.empty() : Optional.of(new Question(Transition.listed(names)
+                + " would start on another node for balance",
                 List.of(new Question.Answer("Keep in place", Edit.of("", _ -> result.design())),
                         new Question.Answer("Move anyway", Edit.of("", design -> design)))));
     }

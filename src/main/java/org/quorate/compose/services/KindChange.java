@@ -27,7 +27,8 @@ public record KindChange(Node old, Node now, Facts facts) {
     /// A rule that depends on the time or on the resource counts if one of its tests has another result.
     public boolean affects(LocationConstraint constraint) {
         return constraint.rules().stream().filter(rule -> !adapted(rule).equals(rule)).anyMatch(
-                rule -> holds(rule, old) != holds(rule, now) || rule.dates().findAny().isPresent() || RuleEvaluator.dependsOnResource(rule));
+                rule -> holds(rule, old) != holds(rule, now) || rule.dates().findAny().isPresent() || RuleEvaluator.dependsOnResource(
+                        rule));
     }
 
     /// Makes effective constraints treat the node as before, and all other nodes too. A reused rule changes where it is defined.
@@ -35,7 +36,8 @@ public record KindChange(Node old, Node now, Facts facts) {
         List<String> names = effective.stream().map(LocationConstraint::name).toList();
         List<String> ruleIds = effective.stream().flatMap(each -> each.rules().stream()).flatMap(rule -> rule.id().stream()).toList();
         return Edit.of("", design -> Edit.put("", design.topology().all(LocationConstraint.class)
-                .filter(each -> names.contains(each.name()) || each.rules().stream().anyMatch(rule -> ruleIds.contains(rule.id().orElse(""))))
+                .filter(each -> names.contains(each.name()) || each.rules().stream().anyMatch(rule -> ruleIds.contains(rule.id().orElse(
+                        ""))))
                 .map(each -> each.withPlace(new LocationConstraint.ByRules(each.rules().stream().map(this::adapted).toList()))).toList())
                 .apply(design));
     }

@@ -87,7 +87,8 @@ public record NodeGroup(String title, List<String> nodes, Optional<NodeExpressio
         boolean isOwn = constraint.subject() instanceof Named(String name) && selection.facts().resources().isIn(name, resource);
         Optional<String> score = Optional.of(selection.facts().locations().isSymmetric() ? Score.MINUS_INFINITY.text() : "0");
         return isOwn && constraint.rules().size() == 1 && constraint.rules().stream()
-                .anyMatch(rule -> rule.id().isEmpty() && rule.score().equals(score) && rule.role().isEmpty() && rule.dates().findAny().isEmpty()
+                .anyMatch(rule -> rule.id().isEmpty() && rule.score().equals(score) && rule.role().isEmpty() && rule.dates().findAny()
+                        .isEmpty()
                         && rule.attributes().filter(name -> !name.equals("#uname")).toList().equals(List.of(KIND)));
     }
 

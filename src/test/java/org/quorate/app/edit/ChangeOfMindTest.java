@@ -7,6 +7,7 @@ import java.util.Optional;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.MachineRole;
@@ -90,7 +91,7 @@ class ChangeOfMindTest {
         window.settle();
         window.dialogs().willAgree();
         MenuButton role = window.lookup("#field-role").query();
-        assertThat(window.lookup(".inspector-body").queryAll()).as("hidden boxes that take clicks")
+        assertThat(window.lookup(".inspector-body").queryAllAs(Region.class)).as("hidden boxes that take clicks")
                 .noneMatch(box -> !box.isManaged() && box.contains(1, 1));
         Frames.after(role.getItems().get(MachineRole.GUEST.ordinal())::fire);
 

@@ -115,7 +115,8 @@ class ChangeOfMindLawTest {
         Facts facts = Room.facts(design);
         Edit edit = RoleChange.of(design, facts, List.of(machine), box.role).choices().getFirst().edit();
         Impact impact = Impact.of(design, facts, edit, List.of(machine.id()));
-        Impact answered = impact.question().stream().flatMap(question -> question.answers("Delete service" + box.number).stream()).findFirst()
+        Impact answered = impact.question().stream().flatMap(question -> question.answers("Delete service" + box.number).stream())
+                .findFirst()
                 .map(impact::with).orElse(impact);
         return Edit.of(old + " to " + box.role, answered.edit()::apply);
     }
