@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,10 +28,16 @@ public final class DesignCheck implements CheckedDesign {
     private final Design design;
     private final Facts facts;
     private final Lazy<CheckResult> ofRules;
+    private final OptionalInt triedFixes;
     private final Map<GoalScope, Lazy<GoalMatrix>> matrices = new ConcurrentHashMap<>();
     private final Map<FailureKind, Lazy<GoalMatrix>> survivals = new ConcurrentHashMap<>();
 
     private DesignCheck(Checker checker, Design design, Facts facts, Supplier<CheckResult> ofRules) {
+        this(checker, design, facts, ofRules, OptionalInt.empty());
+    }
+
+    private DesignCheck(Checker checker, Design design, Facts facts, Supplier<CheckResult> ofRules, OptionalInt triedFixes) {
+        this.triedFixes = triedFixes;
         this.checker = checker;
         this.design = design;
         this.facts = facts;
@@ -56,7 +63,7 @@ public final class DesignCheck implements CheckedDesign {
 
     /// Returns a check that reports these findings of the rules, which a front end has selected or annotated. Verdicts do not change.
     public DesignCheck reporting(CheckResult shown) {
-        return new DesignCheck(checker, design, facts, () -> shown);
+        return new DesignCheck(checker, design, facts, () -> shown, triedFixes);
     }
 
     /// Whether the design has automatic fixes, and is small enough to try them. Otherwise their number is an upper bound.
@@ -68,7 +75,16 @@ public final class DesignCheck implements CheckedDesign {
     ///
     /// @param found the facts with the cluster status, if there is one
     public DesignCheck withFixesTried(Facts found) {
-        return reporting(FixForecast.marked(checker, design, found, ofRules()));
+        if (!canTryFixes()) {
+            return this;
+        }
+        CheckResult marked = FixForecast.marked(checker, design, found, ofRules());
+        return new DesignCheck(checker, design, facts, () -> marked, OptionalInt.of(FixForecast.appliedFixes(checker, design, found)));
+    }
+
+    /// Returns the number of fixes that `fix` applies; empty unless they [were tried][#withFixesTried].
+    public OptionalInt triedFixes() {
+        return triedFixes;
     }
 
     /// Returns a check that reports the further findings if a partial input is the whole cluster. Empty if nothing is missing, or if the

@@ -35,9 +35,6 @@ public final class FixForecast {
     ///
     /// @param facts with the cluster status, if there is one
     static CheckResult marked(Checker checker, Design design, Facts facts, CheckResult result) {
-        if (!applies(design, result)) {
-            return result;
-        }
         Map<FindingId, List<Price>> unsafe = trial(checker, design, facts).unsafe();
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : result.findings()) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
@@ -216,12 +217,14 @@ public final class CheckText {
 
     private void printSummary(Checked design, Optional<String> fixCommand) {
         String counts = counts(List.of(design)) + (lacksInput(design) ? " (incomplete)." : ".");
-        long automatic = design.causes().stream().map(Cause::finding)
+        long offered = design.causes().stream().map(Cause::finding)
                 .filter(finding -> !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()).count();
+        OptionalInt tried = design.assessment().check().triedFixes();
+        long automatic = tried.isPresent() && offered > 0 ? tried.getAsInt() : offered;
         if (automatic == 0 || fixCommand.isEmpty()) {
             out.line(counts);
         } else {
-            String bound = design.assessment().check().canTryFixes() ? "" : "up to ";
+            String bound = tried.isPresent() ? "" : "up to ";
             out.unwrapped("%s Apply %s%s: ".formatted(counts, bound, Count.of(automatic, "automatic fix", "automatic fixes")), Style.BOLD,
                     fixCommand.get(), "");
         }

@@ -35,21 +35,27 @@ final class Ops01NoLeftovers extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        boolean isLive = facts.topology().cluster().property("dc-version").isPresent();
         Stream<Problem> properties = Stream.of("maintenance-mode", "stop-all-resources")
                 .filter(name -> facts.topology().cluster().property(name).filter(CibBoolean::isTrue).isPresent())
-                .map(name -> Problem.of("The cluster property %s is true.".formatted(name))
+                .map(name -> ending(isLive, Remedy.removeProperty(name), Problem.of("The cluster property %s is true.".formatted(name))
                         .withCase(name.equals("maintenance-mode") ? "maintenance" : "stopped").at(name)
                         .because(name.equals("maintenance-mode") ? "Pacemaker does not monitor, start or recover any resource."
-                                : "Pacemaker keeps all resources stopped.").fix(Remedy.removeProperty(name)));
+                                : "Pacemaker keeps all resources stopped.")));
         Stream<Problem> nodes = facts.topology().elements().stream().flatMap(element -> switch (element) {
-            case ClusterNode node -> attributes(node, node.name(), node.attributes());
-            case RemoteNodeEntry entry -> attributes(entry, entry.name(), entry.attributes());
+            case ClusterNode node -> attributes(node, node.name(), node.attributes(), isLive);
+            case RemoteNodeEntry entry -> attributes(entry, entry.name(), entry.attributes(), isLive);
             default -> Stream.empty();
         });
-        return Stream.of(properties, defaults(facts), nodes, resources(facts)).flatMap(problems -> problems);
+        return Stream.of(properties, defaults(facts, isLive), nodes, resources(facts, isLive)).flatMap(problems -> problems);
     }
 
-    private static Stream<Problem> defaults(Facts facts) {
+    /// @param isLive whether a running cluster wrote the configuration; only its operators know whether their work is finished
+    private static Problem ending(boolean isLive, Edit end, Problem problem) {
+        return isLive ? problem.choice(end) : problem.fix(end);
+    }
+
+    private static Stream<Problem> defaults(Facts facts, boolean isLive) {
         List<NvSet> defaults = facts.topology().cluster().resourceDefaults();
         if (!Unmanaged.isSaidIn(defaults)) {
             return Stream.empty();
@@ -63,29 +69,30 @@ final class Ops01NoLeftovers extends BuiltInRule {
         }
         Problem problem = Problem.of("The resource defaults make %s unmanaged.".formatted(isAll ? "all resources" : Names.first(affected, 3)))
                 .withCase("unmanaged").at(Unmanaged.option(defaults))
-                .because("Pacemaker does not start or recover a resource unless it overrides this default.")
-                .fix(Edit.of("Manage resources by default",
-                        design -> Changes.cluster(design, each -> each.withResourceDefaults(Unmanaged.without(each.resourceDefaults())))));
-        return Stream.of(isAll ? problem : problem.as(Severity.WARNING));
+                .because("Pacemaker does not start or recover a resource unless it overrides this default.");
+        Edit end = Edit.of("Manage resources by default",
+                design -> Changes.cluster(design, each -> each.withResourceDefaults(Unmanaged.without(each.resourceDefaults()))));
+        return Stream.of(ending(isLive, end, isAll ? problem : problem.as(Severity.WARNING)));
     }
 
     /// FEN-08 speaks of the machines of guest nodes
-    private static Stream<Problem> resources(Facts facts) {
+    private static Stream<Problem> resources(Facts facts, boolean isLive) {
         Set<Resource> guests = facts.nodes().of(Node.Kind.GUEST).flatMap(guest -> facts.topology().find(guest.element(), Resource.class).stream())
                 .flatMap(machine -> Stream.of(machine, facts.resources().outermost(machine))).collect(Collectors.toSet());
         return facts.resources().all().filter(resource -> Unmanaged.isSaidIn(resource.metaAttributes()) && !guests.contains(resource))
-                .map(resource -> Problem.of("%s is unmanaged.".formatted(resource.name()), resource.id())
+                .map(resource -> ending(isLive, Unmanaged.end(resource), Problem.of("%s is unmanaged.".formatted(resource.name()), resource.id())
                         .withCase("unmanaged").at(Unmanaged.option(resource.metaAttributes())).as(Severity.WARNING)
-                        .because("Pacemaker does not start, stop or recover the resource.").fix(Unmanaged.end(resource)));
+                        .because("Pacemaker does not start, stop or recover the resource.")));
     }
 
-    private static Stream<Problem> attributes(Element element, String node, List<NvSet> attributes) {
+    private static Stream<Problem> attributes(Element element, String node, List<NvSet> attributes, boolean isLive) {
         return Stream.of("standby", "maintenance").filter(name -> NvSet.text(attributes, name).filter(CibBoolean::isTrue).isPresent())
-                .map(name -> Problem.of("Node %s is in %s.".formatted(node, name), element.id()).withCase(name).at(name)
-                        .as(Severity.WARNING)
-                        .because("The node is not available for failover.")
-                        .fix(Remedy.change("Take %s out of %s".formatted(node, name), element.id(), Element.class, each ->
-                                withAttributes(each, NvSet.with(attributes, name, Optional.empty())))));
+                .map(name -> {
+                    Edit end = Remedy.change("Take %s out of %s".formatted(node, name), element.id(), Element.class,
+                            each -> withAttributes(each, NvSet.with(attributes, name, Optional.empty())));
+                    return ending(isLive, end, Problem.of("Node %s is in %s.".formatted(node, name), element.id()).withCase(name).at(name)
+                            .as(Severity.WARNING).because("The node is not available for failover."));
+                });
     }
 
     private static Element withAttributes(Element element, List<NvSet> attributes) {

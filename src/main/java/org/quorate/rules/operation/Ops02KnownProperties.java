@@ -13,6 +13,7 @@ import org.quorate.analysis.PacemakerVersion;
 import org.quorate.cib.CibIds;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -101,6 +102,10 @@ final class Ops02KnownProperties extends BuiltInRule {
             return problem.fix(Remedy.setProperty(pair.name(), equivalent));
         }
         boolean isSet = NvSet.names(facts.topology().cluster().properties(), equivalent);
+        if (!isSet && equivalent.equals("stonith-enabled") && CibBoolean.isFalse(value)) {
+            return problem.because("Fencing is enabled, and the other name would disable it.").choice(removal(pair))
+                    .choice(renaming(pair, equivalent, value));
+        }
         return (isSet ? problem : renamed(problem, pair, equivalent).orElse(problem)).fix(removal(pair));
     }
 
@@ -126,7 +131,11 @@ final class Ops02KnownProperties extends BuiltInRule {
     }
 
     private static Optional<Problem> renamed(Problem problem, Nv pair, String name) {
-        return pair.text().map(text -> problem.fix("Change %s to %s".formatted(pair.name(), name),
-                Remedy.removeProperty(pair.name()).then(Remedy.setProperty(name, text))));
+        return pair.text().map(text -> problem.fix(renaming(pair, name, text)));
+    }
+
+    private static Edit renaming(Nv pair, String name, String text) {
+        return Edit.of("Change %s to %s".formatted(pair.name(), name),
+                Remedy.removeProperty(pair.name()).then(Remedy.setProperty(name, text))::apply);
     }
 }
