@@ -170,7 +170,8 @@ class PredictionLayoutTest {
     @Test
     void theWarningsOfAllStepsAreDirectlyBelowTheVerdict() {
         assertThat(printed("simulate", "samples/review-me", "--fail", "shop4", "--then", "return:shop4"))
-                .startsWith("After 2 steps, no service stays stopped.\nWarning: Step 1: shop4 cannot be fenced.")
+                .startsWith(
+                        "After 2 steps, only services that were already stopped stay stopped.\nWarning: Step 1: shop4 cannot be fenced.")
                 .containsSubsequence("NET-04", "\nStep 1: If ", "NOT FENCED", "\nStep 2: If ", "Times are estimates.");
     }
 

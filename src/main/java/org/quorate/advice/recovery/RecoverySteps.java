@@ -38,7 +38,7 @@ public final class RecoverySteps {
             Set<String> down = new HashSet<>(state.stopped());
             outlook.started().forEach(down::remove);
             Stream.of(outlook.stopped(), outlook.lastStopped().keySet(), outlook.blocked(), outlook.waiting(), outlook.down(),
-                    outlook.disconnected(), unpromoted(state)).forEach(down::addAll);
+                    outlook.disconnected(), outlook.unpromoted()).forEach(down::addAll);
             return new Trouble(!state.hasQuorum(), nodes(state, each -> !each.canSucceed()),
                     nodes(state, each -> each.target().cause() == FenceTarget.Cause.STRANDED), down);
         }
@@ -46,6 +46,10 @@ public final class RecoverySteps {
         boolean isWithin(Trouble other) {
             return (!lacksQuorum || other.lacksQuorum) && other.unclean.containsAll(unclean) && other.stranded.containsAll(stranded)
                     && other.down.containsAll(down);
+        }
+
+        boolean needsHelp() {
+            return lacksQuorum || !names().isEmpty();
         }
 
         Set<String> names() {
@@ -58,50 +62,83 @@ public final class RecoverySteps {
     private final Facts facts;
     private final FoundState found;
     private final ClusterCommands commands;
+    private final Interventions possible;
+    private final Optional<Intervention> cleanUp;
+    private final List<Intervention> returns;
+    private final Trouble trouble;
     private final List<String> steps = new ArrayList<>();
 
     private RecoverySteps(Facts facts) {
         this.facts = facts;
         found = FoundState.of(facts).orElseThrow();
         commands = ClusterCommands.of(facts);
-        Trouble trouble = Trouble.in(found);
-        Interventions possible = new Interventions(facts, found, commands);
-        Optional<Intervention> cleanUp = possible.cleanUp();
-        boolean needsHelp = trouble.lacksQuorum() || !trouble.names().isEmpty();
-        List<Intervention> settings = needsHelp ? advise("", List.of(), possible.settings(trouble.names())) : List.of();
-        if (settings.isEmpty() && trouble.unclean().isEmpty() && !found.recovery().fenced().isEmpty()) {
-            steps.add("Let Pacemaker fence %s, and check '%s'.".formatted(Ranges.of(found.recovery().fenced()),
-                    commands.status()));
-        }
-        FoundState afterSettings = simulated(settings, List.of());
-        Stream<Intervention> earlyCleanUp = cleanUp.stream()
-                .filter(each -> needFencing(simulated(settings, List.of(each))).containsAll(needFencing(afterSettings)));
-        List<Intervention> returns = possible.returns();
-        List<Intervention> repairs = needsHelp ? advise("", settings, Stream.concat(earlyCleanUp, returns.stream()).toList()) : List.of();
-        if (!trouble.unclean().isEmpty()) {
-            advise("For a node that stays unclean: ", settings, possible.fenceDevices());
-        }
-        addLastResort(nodes(afterSettings, each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST));
-        String condition = needFencing(found).isEmpty() ? "" : "Only when no node is unclean, because a cleanup can cancel fencing: ";
-        cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(condition + instructions(List.of(unproven))));
-        boolean lacksSpareVote = QuorumState.of(facts).kind() == QuorumState.Kind.NO_SPARE;
-        if (lacksSpareVote && !returns.isEmpty() && returns.stream().noneMatch(repairs::contains)) {
-            steps.add(instructions(returns) + " Until then, one more failure can stop the cluster.");
-        }
-        if (!unpromoted(found).isEmpty()) {
-            steps.add("Find out from the agent's log why %s has no primary. ".formatted(Ranges.of(unpromoted(found)))
-                    + "Do not force a promotion before you know which instance has the newest data.");
-        }
-        if (steps.isEmpty() && found.hasFailure()) {
-            steps.add("Check with '%s' whether Pacemaker has recovered.".formatted(commands.status()));
-        }
+        possible = new Interventions(facts, found, commands);
+        cleanUp = possible.cleanUp();
+        returns = possible.returns();
+        trouble = Trouble.in(found);
     }
 
     /// Returns the steps in order; none for a cluster that needs no help.
     ///
     /// @param facts with a status
     public static List<String> of(Facts facts) {
-        return List.copyOf(facts.keep(RecoverySteps.class, () -> new RecoverySteps(facts)).steps);
+        return List.copyOf(facts.keep(RecoverySteps.class, () -> new RecoverySteps(facts).withAllSteps()).steps);
+    }
+
+    private RecoverySteps withAllSteps() {
+        List<Intervention> settings = addSettings();
+        FoundState afterSettings = simulated(settings, List.of());
+        List<Intervention> repairs = addRepairs(settings, afterSettings);
+        if (!trouble.unclean().isEmpty()) {
+            advise("For a node that stays unclean: ", settings, possible.fenceDevices());
+        }
+        addLastResort(nodes(afterSettings, each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST));
+        addLateCleanUp(repairs);
+        addReturnOfVotes(repairs);
+        addMissingPrimaries();
+        if (steps.isEmpty() && found.hasFailure()) {
+            steps.add("Check with '%s' whether Pacemaker has recovered.".formatted(commands.status()));
+        }
+        return this;
+    }
+
+    /// Returns the settings that help. Without any, the administrator waits for the fencing that can succeed.
+    private List<Intervention> addSettings() {
+        List<Intervention> settings = trouble.needsHelp() ? advise("", List.of(), possible.settings(trouble.names())) : List.of();
+        if (settings.isEmpty() && trouble.unclean().isEmpty() && !found.recovery().fenced().isEmpty()) {
+            steps.add("Let Pacemaker fence %s, and check '%s'.".formatted(Ranges.of(found.recovery().fenced()), commands.status()));
+        }
+        return settings;
+    }
+
+    /// Returns the nodes' returns that help, and the cleanup if it helps and cancels no fencing.
+    private List<Intervention> addRepairs(List<Intervention> settings, FoundState afterSettings) {
+        if (!trouble.needsHelp()) {
+            return List.of();
+        }
+        Stream<Intervention> earlyCleanUp = cleanUp.stream()
+                .filter(each -> needFencing(simulated(settings, List.of(each))).containsAll(needFencing(afterSettings)));
+        return advise("", settings, Stream.concat(earlyCleanUp, returns.stream()).toList());
+    }
+
+    private void addLateCleanUp(List<Intervention> repairs) {
+        String condition = needFencing(found).isEmpty() ? "" : "Only when no node is unclean, because a cleanup can cancel fencing: ";
+        cleanUp.filter(Predicate.not(repairs::contains)).ifPresent(unproven -> steps.add(condition + instructions(List.of(unproven))));
+    }
+
+    private void addReturnOfVotes(List<Intervention> repairs) {
+        boolean lacksSpareVote = QuorumState.of(facts).kind() == QuorumState.Kind.NO_SPARE;
+        if (lacksSpareVote && !returns.isEmpty() && returns.stream().noneMatch(repairs::contains)) {
+            steps.add(instructions(returns) + " Until then, one more failure can stop the cluster.");
+        }
+    }
+
+    private void addMissingPrimaries() {
+        List<String> unpromoted = found.recovery().unpromoted().stream().filter(found.withoutPrimary()::contains).toList();
+        if (!unpromoted.isEmpty()) {
+            steps.add("Find out from the agent's log why %s has no primary. ".formatted(Ranges.of(unpromoted))
+                    + "Do not force a promotion before you know which instance has the newest data.");
+        }
     }
 
     /// Adds a step with those candidates that help after the earlier interventions, and returns them.
@@ -177,9 +214,10 @@ public final class RecoverySteps {
             steps.add("Restore quorum before you power off a node or confirm its fencing. "
                     + "The other nodes may have quorum and run the services.");
         } else if (!stuck.isEmpty()) {
-            if (steps.isEmpty()) {
+            List<String> unfenceable = nodes(found, isStuck.and(each -> stuck.contains(each.node())));
+            if (steps.isEmpty() && !trouble.unclean().isEmpty()) {
                 steps.add("Find out what still runs on %s. No setting or repair that Quorate has simulated ends the unclean state safely."
-                        .formatted(Ranges.all(nodes(found, isStuck.and(each -> stuck.contains(each.node()))))));
+                        .formatted(Ranges.all(unfenceable.isEmpty() ? trouble.unclean() : unfenceable)));
             }
             if (!fenceable.isEmpty()) {
                 steps.add("If fencing %s fails, repair the fence device and run '%s'.".formatted(Ranges.of(fenceable),
@@ -201,11 +239,6 @@ public final class RecoverySteps {
     private List<String> needFencing(FoundState state) {
         return nodes(state, each -> each.canSucceed()
                 || (facts.fencing().isEnabled() && each.target().cause() != FenceTarget.Cause.OPERATION));
-    }
-
-    private static List<String> unpromoted(FoundState state) {
-        List<String> promoted = state.recovery().actions().getOrDefault(RecoveryOutlook.Action.PROMOTE, List.of());
-        return state.withoutPrimary().stream().filter(name -> !promoted.contains(name)).toList();
     }
 
     private static List<String> nodes(FoundState state, Predicate<PendingFencing> which) {

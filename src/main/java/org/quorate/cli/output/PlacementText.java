@@ -47,9 +47,13 @@ record PlacementText(WhatIf whatIf, Outcome outcome, Optional<Beginning> start, 
             results.add(Names.listed(stopped, NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped"));
         }
         boolean isRecovering = start.filter(Beginning::isRecovering).isPresent();
-        Style style = !results.isEmpty() || !outcome.isQuorate() ? Style.BAD : isRecovering ? Style.WARNING : Style.GOOD;
+        List<String> reduced = start.filter(each -> each.isAsFound() && !isRecovering)
+                .map(each -> List.copyOf(each.found().missingInstances().keySet())).orElse(List.of());
+        Style style = !results.isEmpty() || !outcome.isQuorate() ? Style.BAD
+                : isRecovering || !reduced.isEmpty() ? Style.WARNING : Style.GOOD;
         if (results.isEmpty()) {
-            results.add(withoutTrouble(members.size(), idle.size(), isRecovering));
+            results.add(reduced.isEmpty() ? withoutTrouble(members.size(), idle.size(), isRecovering)
+                    : "some instances of %s stay stopped".formatted(Names.listed(reduced, NAMED)));
         }
         out.line(style, "%s, %s%s.".formatted(start.map(Beginning::condition).orElse("Without any event"),
                 outcome.isQuorate() ? "" : "the cluster has no quorum and ", String.join("; ", results)));

@@ -166,7 +166,8 @@ public final class FoundState {
                 .filter(resource -> !active.contains(resource) && !intended.contains(resource)).toList();
     }
 
-    Map<String, List<String>> missingInstances() {
+    /// The clones that run, with the nodes on which an instance is stopped.
+    public Map<String, List<String>> missingInstances() {
         return MissingInstances.of(facts, status);
     }
 

@@ -33,10 +33,10 @@ import org.quorate.text.Names;
 /// @param down    the guest nodes that do not start again after their fencing
 /// @param disconnected the remote nodes that are online now, and whose connection stops
 /// @param unpromoted the resources that run without a primary afterwards, although the configuration asks for one
-/// @param remarks the primaries that are lost, the moves that happen twice, and the assumptions, in sentences
+/// @param remarks the primaries that are lost, the moves that happen twice, and the assumptions
 public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> actions, List<String> stopped, List<String> blocked,
         List<String> waiting, Map<String, List<String>> lastStopped, List<String> down, List<String> disconnected,
-        List<String> unpromoted, List<String> remarks) {
+        List<String> unpromoted, List<Remark> remarks) {
 
     private static final int NAMED = 3;
 
@@ -53,6 +53,24 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
 
         Action(String verb) {
             this.verb = verb;
+        }
+    }
+
+    /// @param resources empty for a remark about fencing
+    public record Remark(Kind kind, List<String> resources) {
+
+        public enum Kind { PRIMARY_LOST, SCORE_ASSUMED, DETOUR, FENCING_ASSUMED, GUEST_FENCING_ASSUMED }
+
+        public String text() {
+            String names = Names.listed(resources, NAMED);
+            return switch (kind) {
+                case PRIMARY_LOST -> "No instance of %s is promoted afterwards.".formatted(names);
+                case SCORE_ASSUMED -> "The promotion of %s assumes that the agent sets a score after the start.".formatted(names);
+                case DETOUR -> "%s %s on another node first, which causes a second interruption.".formatted(names,
+                        Count.form(resources.size(), "starts", "start"));
+                case FENCING_ASSUMED -> "This assumes that the fencing succeeds. 'pcs stonith history' shows failed attempts.";
+                case GUEST_FENCING_ASSUMED -> "This assumes that the fencing succeeds.";
+            };
         }
     }
 
@@ -111,23 +129,20 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
                 .filter(name -> found.isOnlineRemote(name) && stops(after.place(name))).toList();
         List<String> unpromoted = after.nodes().keySet().stream().filter(status.state()::needsPrimary).map(found::resource).distinct()
                 .filter(name -> !promotedAfter.containsKey(name) && !held.contains(name)).toList();
-        List<String> remarks = new ArrayList<>();
-        add(remarks, "No instance of %s is promoted afterwards.",
-                unpromoted.stream().filter(name -> !found.withoutPrimary().contains(name)).toList());
+        List<Remark> remarks = new ArrayList<>();
+        add(remarks, Remark.Kind.PRIMARY_LOST, unpromoted.stream().filter(name -> !found.withoutPrimary().contains(name)).toList());
         Map<String, Set<String>> promotedByPlan = nodes(found, plan, RecoveryOutlook::isPromoted);
-        add(remarks, "The promotion of %s assumes that the agent sets a score after the start.", actions.getOrDefault(Action.PROMOTE, List
-                .of()).stream()
+        add(remarks, Remark.Kind.SCORE_ASSUMED, actions.getOrDefault(Action.PROMOTE, List.of()).stream()
                 .filter(name -> gainsNode(name, promotedByPlan, promotedAfter)).toList());
         Map<String, Set<String>> startedByPlan = nodes(found, plan, Placed::starts);
         Map<String, Set<String>> nodesByPlan = nodes(found, plan, Placed::runs);
         List<String> detours = running.stream().filter(name -> !blocked.contains(name) && !waiting.contains(name))
                 .filter(name -> gainsNode(name, nodesAfter, startedByPlan) && gainsNode(name, nodesByPlan, nodesAfter)).toList();
-        add(remarks, "%s " + Count.form(detours.size(), "starts", "start") + " on another node first, which causes a second interruption.",
-                detours);
+        add(remarks, Remark.Kind.DETOUR, detours);
         if (found.fencing().stream().anyMatch(each -> each.canSucceed() && each.target().kind() != Node.Kind.GUEST)) {
-            remarks.add("This assumes that the fencing succeeds. 'pcs stonith history' shows failed attempts.");
+            remarks.add(new Remark(Remark.Kind.FENCING_ASSUMED, List.of()));
         } else if (!fenced.isEmpty()) {
-            remarks.add("This assumes that the fencing succeeds.");
+            remarks.add(new Remark(Remark.Kind.GUEST_FENCING_ASSUMED, List.of()));
         }
         return new RecoveryOutlook(fenced, actions, stopped, blocked, waiting, lastStopped, down, disconnected, unpromoted, remarks);
     }
@@ -142,6 +157,12 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
 
     private static void add(Map<Action, List<String>> actions, Action action, String resource) {
         actions.computeIfAbsent(action, _ -> new ArrayList<>()).add(resource);
+    }
+
+    private static void add(List<Remark> remarks, Remark.Kind kind, List<String> resources) {
+        if (!resources.isEmpty()) {
+            remarks.add(new Remark(kind, resources));
+        }
     }
 
     private static boolean gainsNode(String resource, Map<String, Set<String>> from, Map<String, Set<String>> to) {
@@ -176,7 +197,7 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
     }
 
     /// The same without the remarks that the reader already has.
-    public Optional<String> text(List<String> stated) {
+    public Optional<String> text(List<Remark> stated) {
         List<String> clauses = new ArrayList<>();
         add(clauses, "fences %s", fenced);
         add(clauses, "stops %s", stopped);
@@ -196,7 +217,7 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
         add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
         String failing = fenced.isEmpty() ? " for a fencing that fails." : " for the fencing of another node, which fails.";
         add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + failing, waiting);
-        remarks.stream().filter(remark -> !stated.contains(remark)).forEach(sentences::add);
+        remarks.stream().filter(remark -> !stated.contains(remark)).map(Remark::text).forEach(sentences::add);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 

@@ -57,7 +57,7 @@ public final class PredictionCaveats {
     private static Stream<ObjectGap> ofObjects(Facts facts, Outcome outcome) {
         return Stream.of(machineNames(facts, outcome), ofAgents(facts, outcome), ReplicaCaveats.gaps(facts, outcome), ofOperators(outcome),
                 ofCycles(facts, outcome), ofTargets(facts, outcome), RecoveryCaveats.ofClouds(facts, outcome),
-                ofHypervisors(facts, outcome)).flatMap(gaps -> gaps);
+                ofHypervisors(facts, outcome), ReplicaCaveats.ofScores(facts, outcome)).flatMap(gaps -> gaps);
     }
 
     private static Stream<Gap> ofCluster(Facts facts, Outcome outcome) {

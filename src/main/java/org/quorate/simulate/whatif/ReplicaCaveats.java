@@ -12,9 +12,11 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.StartState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.NodeScore;
 import org.quorate.simulate.schedule.RecordedRun;
+import org.quorate.simulate.whatif.ObjectGap.Subjects;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -119,6 +121,26 @@ public final class ReplicaCaveats {
                 .flatMap(names -> names).distinct()
                 .flatMap(name -> replication.known(name).map(each -> assumptions(each.set()))
                         .orElseGet(() -> isWaiting(outcome, name) ? Stream.empty() : unknownRules(facts, name)));
+    }
+
+    /// The status has no score for an instance that starts later, or only one that its agent will replace.
+    static Stream<ObjectGap> ofScores(Facts facts, Outcome outcome) {
+        StartState start = StartState.of(facts);
+        List<ObjectGap> gaps = new ArrayList<>();
+        for (Fate fate : outcome.fates()) {
+            if (fate.isPromotedAnew() && start.isImported() && fate.to().isPresent()
+                    && !start.recovery().orElseThrow().status().allowsPromotion(fate.instance(), fate.to().get())) {
+                String node = fate.to().get();
+                gaps.add(new ObjectGap(List.of("score", node), fate.resource(), names -> assumedScore(names, node)));
+            }
+        }
+        return gaps.stream();
+    }
+
+    private static Gap assumedScore(Subjects resources, String node) {
+        return new Gap("the promotion score of %s on %s".formatted(resources.all(), node), "the usual one",
+                "The status has no score that allows the promotion of %s on %s: assuming that the agent sets one"
+                        .formatted(resources.some(), node));
     }
 
     private static boolean isWaiting(Outcome outcome, String resource) {

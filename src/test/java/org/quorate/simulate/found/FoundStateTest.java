@@ -122,7 +122,8 @@ class FoundStateTest {
     void aServiceThatReturnsToItsRemoteNodeIsInterruptedTwice() throws Exception {
         FoundCibs cib = FoundCibs.lostNode().withNode2Online().withDeviceForRemote().withFailed("stop", 0);
 
-        assertThat(cib.found().recovery().remarks()).contains("app starts on another node first, which causes a second interruption.");
+        assertThat(cib.found().recovery().remarks()).map(RecoveryOutlook.Remark::text)
+                .contains("app starts on another node first, which causes a second interruption.");
     }
 
     @Test

@@ -188,9 +188,16 @@ public final class ServiceImpact {
 
     /// Returns the state in the end, without a full stop. It leaves out interruptions that are over by then.
     public String endState() {
-        return !isRecovered() ? Names.listed(lasting()) : hasOpenRace() ? OPEN_RACE
-                : isUnknown() ? "the state of resources without a linked volume is unknown"
-                : Services.of(facts).unmanaged().isEmpty() ? "no service stays stopped" : Services.UNMANAGED_IMPACT;
+        if (!isRecovered()) {
+            return Names.listed(lasting());
+        } else if (hasOpenRace()) {
+            return OPEN_RACE;
+        } else if (isUnknown()) {
+            return "the state of resources without a linked volume is unknown";
+        } else if (!Services.of(facts).unmanaged().isEmpty()) {
+            return Services.UNMANAGED_IMPACT;
+        }
+        return neverRunning().isEmpty() ? "no service stays stopped" : "only services that were already stopped stay stopped";
     }
 
     private List<String> lasting() {
