@@ -12,6 +12,7 @@ import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
+import org.quorate.compose.cabling.DirectCableOffers;
 import org.quorate.compose.cabling.SiteLinks;
 import org.quorate.compose.cabling.Wiring;
 import org.quorate.compose.services.FurtherNode;
@@ -22,6 +23,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
+import org.quorate.model.Host;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
@@ -74,6 +76,9 @@ public final class Linking {
         }
         if (from instanceof Switch && to instanceof Switch) {
             return switches(draft, from, to);
+        }
+        if (from instanceof Host one && to instanceof Host other) {
+            return DirectCableOffers.between(draft, one, other);
         }
         Optional<Resource> resource = draft.placedWith(from);
         if (resource.isPresent()) {

@@ -4,23 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.analysis.Part;
 import org.quorate.app.TestWindow;
 import org.quorate.app.view.canvas.state.ProbeTarget;
-import org.quorate.drawing.scene.Link;
+import org.quorate.compose.Offer;
 import org.quorate.drawing.scene.LineParts;
+import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.state.CableState;
 import org.quorate.drawing.state.CableStates;
 import org.quorate.layout.CableChanges;
 import org.quorate.layout.Placed;
 import org.quorate.layout.cables.CableLine;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
 import org.quorate.model.DirectCable;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Network;
 import org.quorate.model.Rack;
+import org.quorate.model.Switch;
 
 class DirectCableGestureTest {
 
@@ -38,6 +46,63 @@ class DirectCableGestureTest {
 
     private Link ring() {
         return bench.lines().stream().filter(link -> link.caption().equals("ctl1/port2 on ring1 to ctl2")).findFirst().orElseThrow();
+    }
+
+    private static List<String> drawCable(Bench on, String from, String to) {
+        on.asked.clear();
+        Gesture gesture = new ConnectGesture(on.model, on, on.id(Host.class, from), on.on(on.id(Host.class, from)));
+        gesture.drag(on.on(on.id(Host.class, to)));
+        gesture.finish(on.on(on.id(Host.class, to)));
+        return on.asked.stream().map(Offer::effect).toList();
+    }
+
+    private static List<String> addresses(Bench on) {
+        return DirectCable.all(on.design().topology()).stream().flatMap(cable -> cable.ends().stream())
+                .map(end -> end.port().address().orElseThrow()).toList();
+    }
+
+    @Test
+    void aLineBetweenTwoHostsAsksWhatTheCableIsFor() {
+        Bench room = open("cases/canvas/second-room");
+
+        assertThat(drawCable(room, "ctl1", "ctl2")).containsExactly("A direct cable for Corosync link 1 (network ring1)",
+                "A direct cable for replication (network replication)");
+        room.answer(0);
+
+        assertThat(room.model.session().steps()).containsExactly("Cable ctl1 to ctl2");
+        assertThat(room.model.session().facts().links().network(0)).contains(room.id(Network.class, "lan"));
+        assertThat(room.model.session().facts().links().network(1)).contains(room.id(Network.class, "ring1"));
+        assertThat(room.get(ClusterNode.class, "ctl2").addresses()).containsExactly("10.0.0.2", "10.0.1.2");
+
+        assertThat(drawCable(room, "ctl2", "ctl1")).first().asString().contains("Corosync link 2");
+        room.answer(1);
+
+        assertThat(addresses(room)).containsExactly("10.0.1.1", "10.0.1.2", "10.0.3.1", "10.0.3.2");
+        assertThat(room.design().topology().all(Switch.class)).hasSize(1);
+    }
+
+    @Test
+    void twoBareNodesGetTheirFirstLink() {
+        Bench bare = Bench.of(Designs.cluster().hosts(2).design());
+
+        assertThat(drawCable(bare, "host1", "host2")).first().asString().contains("Corosync link");
+        bare.answer(0);
+
+        assertThat(addresses(bare)).hasSize(2);
+        assertThat(bare.design().topology().all(Switch.class)).isEmpty();
+    }
+
+    @Test
+    void twoOfThreeNodesAreCabledOnlyForReplication() {
+        Bench three = Bench.ofThreeNodes();
+        Design before = three.design();
+
+        assertThat(drawCable(three, "node1", "node2")).isEmpty();
+
+        assertThat(addresses(three)).hasSize(2);
+        assertThat(three.design().topology().cluster()).isEqualTo(before.topology().cluster());
+        assertThat(three.design().topology().elements().stream().filter(each -> !before.topology().find(each.id()).equals(Optional.of(each))))
+                .extracting(Element::name).containsExactlyInAnyOrder("node1", "node2", "replication");
     }
 
     @Test
