@@ -13,7 +13,7 @@ class FoundVerdictsTest {
 
     private static final Path NO_PRIMARY = Path.of("src/test/resources/cases/recovery/no-primary.xml");
     private static final String PROPERTIES = "<cluster_property_set id=\"cib-bootstrap-options\">";
-    private static final String NEVER = "<constraints><rsc_location id='never' rsc='%s'><rule id='r' score='-INFINITY'>"
+    private static final String BAN = "<constraints><rsc_location id='never' rsc='db-ip'><rule id='r' score='-INFINITY'>"
             + "<expression id='e' attribute='#uname' operation='defined'/></rule></rsc_location>";
 
     @TempDir
@@ -41,7 +41,7 @@ class FoundVerdictsTest {
 
     @Test
     void aServiceThatWasAlreadyStoppedIsNotReportedAsRunning() throws IOException {
-        String cib = written(Files.readString(NO_PRIMARY).replace("-INFINITY", "5").replace("<constraints>", NEVER.formatted("db-ip")));
+        String cib = written(Files.readString(NO_PRIMARY).replace("-INFINITY", "5").replace("<constraints>", BAN));
 
         Answer answer = Answer.to("simulate", cib, "--now", "--fail", "cedar", "--then", "return:cedar");
 
