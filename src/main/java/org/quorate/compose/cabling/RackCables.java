@@ -9,6 +9,7 @@ import org.quorate.model.Equipment;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
+import org.quorate.model.Rack;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
@@ -54,7 +55,8 @@ public final class RackCables {
         return (Equipment) Ports.changeAll(moved, port -> {
             int position = port.through().map(switches(oldRack, port, topology)::indexOf).orElse(-1);
             List<ElementId> near = switches(moved.place(), port, topology);
-            boolean hasCounterpart = position >= 0 && position < near.size() && !used.contains(near.get(position));
+            boolean isInRack = topology.find(moved.place(), Rack.class).isPresent();
+            boolean hasCounterpart = isInRack && position >= 0 && position < near.size() && !used.contains(near.get(position));
             return hasCounterpart ? new Port(port.network(), Optional.of(near.get(position)), port.address()) : port;
         });
     }

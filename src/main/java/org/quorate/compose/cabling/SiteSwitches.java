@@ -57,7 +57,7 @@ final class SiteSwitches {
         return own;
     }
 
-    /// Prefers the top-of-rack switches of the place, then switches of the same level, and among those the one at the same position.
+    /// Prefers the top-of-rack switches of the place, then switches of the same level, with the same networks, and at the same position.
     /// A switch that has worked beside the old one cannot replace it.
     private Optional<ElementId> existing(Switch old, List<ElementId> networks, DevicePlace place, Collection<ElementId> taken) {
         Switch former = former(old);
@@ -69,8 +69,10 @@ final class SiteSwitches {
         List<Switch> inRack = own.stream().filter(each -> !isCore(each) && place.rack().isPresent() && each.place().equals(place.rack()))
                 .toList();
         List<Switch> alike = inRack.isEmpty() ? own.stream().filter(each -> isCore(each) == isCore(old)).toList() : inRack;
-        return Stream.of(alike.stream().skip(Math.max(0, peers.indexOf(former))), alike.stream(), own.stream()).flatMap(each -> each)
-                .map(Switch::id).filter(id -> !taken.contains(id)).findFirst();
+        Comparator<Switch> best = Comparator.<Switch, Boolean>comparing(each -> !alike.contains(each))
+                .thenComparing(each -> !each.networks().containsAll(old.networks()))
+                .thenComparing(each -> alike.indexOf(each) != peers.indexOf(former));
+        return own.stream().filter(each -> !taken.contains(each.id())).min(best).map(Switch::id);
     }
 
     private ElementId copy(Switch old, DevicePlace near) {

@@ -44,7 +44,8 @@ class SecondRoomLawTest {
             MissingFact.SITE_LINKS, MissingFact.GATEWAY, MissingFact.PORTS, MissingFact.SUPPLY, MissingFact.FEED, MissingFact.PLACE);
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("room.seeds", 12));
+        // The last seeds have found faults.
+        return IntStream.concat(IntStream.range(0, Integer.getInteger("room.seeds", 10)), IntStream.of(40, 62, 101));
     }
 
     @ParameterizedTest
