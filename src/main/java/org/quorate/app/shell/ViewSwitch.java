@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.application.Platform;
+import javafx.beans.Observable;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -95,6 +97,8 @@ public final class ViewSwitch extends HBox {
             });
         }
         choices.getItems().setAll(items.keySet());
+        choices.disableProperty().bind(Bindings.createBooleanBinding(() -> items.keySet().stream().allMatch(RadioMenuItem::isDisable),
+                items.keySet().stream().map(RadioMenuItem::disableProperty).toArray(Observable[]::new)));
         showChosen();
     }
 

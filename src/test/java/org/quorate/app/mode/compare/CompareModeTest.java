@@ -416,7 +416,7 @@ class CompareModeTest {
     void theCloseButtonEnablesTheViewsAgain(TestWindow window) throws Exception {
         changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
         assertThat(window.actions().get(Command.VIEW_TABLE).enabledProperty().get()).isFalse();
-        assertThat(window.actions().get(Command.OVERLAY_NETWORK).enabledProperty().get()).isFalse();
+        assertThat(window.lookup("#tool-choice").query().isDisabled()).isTrue();
 
         window.fire("#compare-leave");
 

@@ -82,7 +82,7 @@ class DirectCableGestureTest {
     }
 
     @Test
-    void twoBareNodesGetTheirFirstLink() {
+    void twoUncabledHostsGetACorosyncLinkWithoutASwitch() {
         Bench bare = Bench.of(Designs.cluster().hosts(2).design());
 
         assertThat(drawCable(bare, "host1", "host2")).first().asString().contains("Corosync link");

@@ -120,6 +120,13 @@ class PaletteGestureTest {
     }
 
     @Test
+    void aSiteThatIsDroppedAtTheEdgeIsBroughtIntoView() {
+        begin(PaletteItem.SITE).finish(Bench.pointer(1590, 300));
+
+        assertThat(bench.model.shows(bench.bounds(bench.model.selection().primary().orElseThrow()))).isTrue();
+    }
+
+    @Test
     void aDeviceThatLandsAwayFromThePointerIsBroughtIntoView() {
         Bench small = Bench.of(Designs.cluster().hosts(3).design());
         small.model.resize(800, 160);
