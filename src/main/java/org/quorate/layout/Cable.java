@@ -109,7 +109,8 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
         private Cable cable(Part from, Port port, String label) {
             Optional<ElementId> network = Optional.of(port.network());
             DirectCable.End far = DirectCable.isIn(topology, port)
-                    ? DirectCable.at(topology, from.element(), from.number()).map(cable -> cable.farFrom(from.element())).orElse(null) : null;
+                    ? DirectCable.at(topology, from.element(), from.number()).map(cable -> cable.farFrom(from.element())).orElse(null)
+                    : null;
             if (far != null) {
                 return new Cable(from, network, port.through(), label, Optional.of(far.host().name()),
                         Optional.of(Part.port(far.host().id(), far.number())));

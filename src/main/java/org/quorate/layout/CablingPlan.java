@@ -138,7 +138,8 @@ final class CablingPlan {
         Map<BoxId, List<BoxId>> sources = new HashMap<>();
         for (Map.Entry<BoxId, List<Lead>> source : leads.entrySet()) {
             for (Lead lead : source.getValue()) {
-                lead.to().filter(_ -> counts.test(lead)).ifPresent(to -> sources.computeIfAbsent(to, _ -> new ArrayList<>()).add(source.getKey()));
+                lead.to().filter(_ -> counts.test(lead)).ifPresent(to -> sources.computeIfAbsent(to, _ -> new ArrayList<>()).add(source
+                        .getKey()));
             }
         }
         return sources;

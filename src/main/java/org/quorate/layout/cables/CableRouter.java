@@ -265,7 +265,8 @@ public final class CableRouter {
         if (approach.isEmpty()) {
             return;
         }
-        Trunk trunk = new Trunk(directNumber(link.lead), link.to, far == null ? Door.around(link.to.bounds(), true, grid) : far.doors, grid);
+        Trunk trunk = new Trunk(directNumber(link.lead), link.to, far == null ? Door.around(link.to.bounds(), true, grid) : far.doors,
+                grid);
         List<Point> points = new ArrayList<>(add(trunk, CableLine.Kind.DIRECT, link.from.id(), link.lead, approach).points());
         if (far != null) {
             CableLine.extend(points, far.port);

@@ -61,6 +61,7 @@ class DirectCableDrawingTest {
     }
 
     private static List<CableState> statesOfRing(Drawing drawing) {
-        return drawing.lines(FULL, LinkSet.NONE).stream().filter(link -> link.caption().contains("on ring1 to ctl")).map(Link::state).toList();
+        return drawing.lines(FULL, LinkSet.NONE).stream().filter(link -> link.caption().contains("on ring1 to ctl")).map(Link::state)
+                .toList();
     }
 }

@@ -44,7 +44,8 @@ final class AddNetworkButton extends Button {
         // The list can be in a gap between two sites, with no room on its right.
         Rect middle = new Rect(place.x(), place.centerY(), place.width(), 1);
         if (model.drawn().children(BoxId.ROOT).stream().map(box -> viewport.screen(box.bounds())).anyMatch(middle::overlaps)) {
-            place = new Rect(Math.round(last.get().right() - getWidth()), Math.round(last.get().y() - getHeight()), getWidth(), getHeight());
+            place = new Rect(Math.round(last.get().right() - getWidth()), Math.round(last.get().y() - getHeight()), getWidth(),
+                    getHeight());
         }
         relocate(place.x(), place.y());
         setVisible(new Rect(0, 0, viewport.width(), viewport.height()).contains(place));

@@ -44,7 +44,8 @@ class SideBySideLawTest {
             String story = "seed " + seed;
             Frames.after(() -> {
                 ComparedDrawings drawings = fitted(pictures, 700 + random.nextInt(500), 450 + random.nextInt(300));
-                if (!isWhole(canvas(drawings, "#canvas"), pictures.before()) || !isWhole(canvas(drawings, "#canvas-now"), pictures.after())) {
+                if (!isWhole(canvas(drawings, "#canvas"), pictures.before()) || !isWhole(canvas(drawings, "#canvas-now"), pictures
+                        .after())) {
                     faults.add(story);
                 }
             });

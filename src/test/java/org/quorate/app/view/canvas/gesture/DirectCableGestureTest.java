@@ -101,7 +101,8 @@ class DirectCableGestureTest {
 
         assertThat(addresses(three)).hasSize(2);
         assertThat(three.design().topology().cluster()).isEqualTo(before.topology().cluster());
-        assertThat(three.design().topology().elements().stream().filter(each -> !before.topology().find(each.id()).equals(Optional.of(each))))
+        assertThat(three.design().topology().elements().stream().filter(each -> !before.topology().find(each.id()).equals(Optional.of(
+                each))))
                 .extracting(Element::name).containsExactlyInAnyOrder("node1", "node2", "replication");
     }
 
