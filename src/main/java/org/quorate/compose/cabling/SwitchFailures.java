@@ -7,6 +7,7 @@ import java.util.Map;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.PlaceTree;
@@ -21,7 +22,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// The simulated failure of each single switch of a design.
+/// The simulated failure of each single switch and direct cable of a design.
 ///
 /// @param harmful the switches whose failure stops something, by impact
 /// @param limits  a sentence for each reason why the simulation is incomplete
@@ -56,7 +57,12 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
     }
 
     public static SwitchFailures of(Facts facts) {
-        List<Switch> switches = facts.topology().all(Switch.class).toList();
+        Map<Part, String> switches = new LinkedHashMap<>();
+        facts.topology().all(Switch.class).forEach(device -> switches.put(Part.of(device.id()), device.name()));
+        for (DirectCable cable : DirectCable.all(facts.topology())) {
+            switches.put(Part.port(cable.first().host().id(), cable.first().number()),
+                    "the direct cable of " + facts.topology().find(cable.network()).orElseThrow().name());
+        }
         if (switches.isEmpty() || facts.nodes().clusterNodes().isEmpty()) {
             String lacking = switches.isEmpty() ? "switches" : "cluster nodes";
             return new SwitchFailures(List.of(), List.of("No failure is simulated, because the design has no " + lacking + "."), false);
@@ -68,13 +74,13 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
                     false);
         }
         Map<Impact, List<String>> byImpact = new LinkedHashMap<>();
-        for (Switch device : switches) {
+        for (Map.Entry<Part, String> device : switches.entrySet()) {
             LongWork.checkpoint();
-            SweepResult.Failure failure = singles.result(new Event.Fail(Part.of(device.id())));
+            SweepResult.Failure failure = singles.result(new Event.Fail(device.getKey()));
             List<String> down = failure.down().stream().filter(service -> !healthy.down().contains(service)).toList();
             if (!failure.quorate() || !failure.unfenceable().isEmpty() || !down.isEmpty()) {
                 byImpact.computeIfAbsent(new Impact(List.of(), failure.quorate(), failure.unfenceable(), down), _ -> new ArrayList<>())
-                        .add(device.name());
+                        .add(device.getValue());
             }
         }
         List<Impact> harmful = new ArrayList<>();

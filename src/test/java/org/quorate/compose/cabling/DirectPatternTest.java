@@ -84,6 +84,22 @@ class DirectPatternTest {
     }
 
     @Test
+    void thePreviewWarnsIfItIsTheOnlyLink() throws Exception {
+        Design design = DesignText.parse("design.yaml", """
+                quorate: 7
+                topology: {hosts: [{name: n1..n2}]}
+                cluster:
+                  name: pair
+                  nodes: [{node: n1, votes: 2}, {node: n2, votes: 2}]
+                  corosync: {quorum: {two_node: 0}}
+                """).design();
+        CableRow ring = setup(design).proposal().getFirst().withPattern(CablePattern.DIRECT);
+
+        assertThat(SwitchFailures.of(Room.facts(setup(design).result(List.of(ring)).design())).harmful()).singleElement()
+                .extracting(SwitchFailures.Impact::text).asString().startsWith("If the direct cable of ring0 fails, ");
+    }
+
+    @Test
     void otherEditsLeaveItAlone() throws Exception {
         Design design = cabled();
         SharedStorage array = new SharedStorage(id("nas"), "nas", Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
