@@ -129,7 +129,8 @@ final class CabledDevices {
         boolean isComplete = row.purpose() == Network.Purpose.STORAGE || (row.purpose() == Network.Purpose.CLUSTER
                 && facts.nodes().clusterNodes().stream().allMatch(node -> includes(node.machine())));
         boolean isFree = topology.elements().stream().filter(each -> !(each instanceof VirtualMachine)).allMatch(each -> Ports.all(each)
-                .stream().filter(port -> port.network().equals(row.id())).allMatch(port -> port.through().isEmpty() && ends.contains(each)));
+                .stream().filter(port -> port.network().equals(row.id())).allMatch(port -> port.through().isEmpty() && ends.contains(
+                        each)));
         return ends.size() == 2 && isComplete && isFree ? ends : List.of();
     }
 

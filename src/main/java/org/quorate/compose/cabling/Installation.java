@@ -31,7 +31,8 @@ public final class Installation {
     public static Design add(Design design, Equipment device, Equipment model, ElementId place) {
         Topology topology = design.topology();
         List<PowerSupply> cords = model.supplies().stream().map(supply -> new PowerSupply(supply.source(), Optional.empty())).toList();
-        List<Port> ports = Ports.of(model).stream().filter(port -> !(device instanceof Switch) && !DirectCable.isIn(topology, port)).toList();
+        List<Port> ports = Ports.of(model).stream().filter(port -> !(device instanceof Switch) && !DirectCable.isIn(topology, port))
+                .toList();
         Equipment beside = (Equipment) Ports.with(device.withPlace(model.place()).withSupplies(cords), FreeAddresses.like(ports, topology));
         if (beside instanceof Host host && model instanceof Host peer) {
             Optional<Port> cable = peer.bmcPort().map(port -> new Port(port.network(), port.through(), Optional.empty()));

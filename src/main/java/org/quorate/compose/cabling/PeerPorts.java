@@ -15,7 +15,8 @@ public final class PeerPorts {
     private PeerPorts() {
     }
 
-    /// Returns the peer's ports without addresses and direct cables. A port has no cable if the peer's switch serves only another rack or site.
+    /// Returns the peer's ports without addresses, except those of direct cables. A port has no cable if the peer's switch serves only
+    /// another rack or site.
     public static List<Port> of(Machine peer, Machine machine, Topology topology) {
         DevicePlace place = DevicePlace.of(topology, machine);
         DevicePlace ofPeer = DevicePlace.of(topology, peer);

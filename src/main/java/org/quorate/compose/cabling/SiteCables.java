@@ -61,7 +61,8 @@ public final class SiteCables {
             return Optional.empty();
         }
         SiteCables cables = new SiteCables(before, new CablingDraft(Design.of(now))).followMoves();
-        Edit edit = Edit.of("Reconnect in " + cables.sites(cables.changed), design -> new SiteCables(before, new CablingDraft(design)).followMoves().result());
+        Edit edit = Edit.of("Reconnect in " + cables.sites(cables.changed), design -> new SiteCables(before, new CablingDraft(design))
+                .followMoves().result());
         return cables.changed.isEmpty() ? Optional.empty() : Optional.of(new Offer(cables.effect(), edit, List.copyOf(cables.changed)));
     }
 

@@ -38,7 +38,8 @@ final class SiteSwitches {
         this.draft = draft;
         this.before = before;
         this.power = power;
-        siteCables = SiteCables.of(draft.original()).all().stream().filter(cable -> !home(cable.first()).equals(home(cable.second()))).toList();
+        siteCables = SiteCables.of(draft.original()).all().stream().filter(cable -> !home(cable.first()).equals(home(cable.second())))
+                .toList();
     }
 
     /// Returns the switch for a cable, and gives its networks a path to the site of the old switch.
@@ -169,7 +170,8 @@ final class SiteSwitches {
     }
 
     private List<ElementId> uplinksAtHome(Switch device) {
-        return device.uplinks().stream().filter(id -> draft.original().find(id, Switch.class).map(this::home).equals(Optional.of(home(device))))
+        return device.uplinks().stream().filter(id -> draft.original().find(id, Switch.class).map(this::home).equals(Optional.of(home(
+                device))))
                 .toList();
     }
 

@@ -109,7 +109,8 @@ class DirectPatternTest {
         assertLeftAlone(setup(design).describe(CablePattern.TWO_SWITCHES).design());
         assertLeftAlone(withArray.result(withArray.proposal()).design());
         assertLeftAlone(Installation.move(design, get(design, Host.class, "n2"), id("west")));
-        assertLeftAlone(NewMachine.beside(new Draft(design, Room.facts(design)), get(design, Host.class, "n1"), "spare").edit().apply(design));
+        assertLeftAlone(NewMachine.beside(new Draft(design, Room.facts(design)), get(design, Host.class, "n1"), "spare").edit().apply(
+                design));
         assertThat(Room.drop(design, PaletteItem.SWITCH, Optional.empty()).choices()).map(Offer::effect)
                 .noneMatch(effect -> effect.endsWith("of ring1"));
     }

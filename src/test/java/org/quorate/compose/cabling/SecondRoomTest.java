@@ -39,7 +39,8 @@ class SecondRoomTest {
     }
 
     private static Design powered() throws Exception {
-        return room("  networks:\n", "  feeds: [{name: mains, site: east}]\n  networks:\n", "[lan]}", "[lan], supplies: [{source: mains}]}");
+        return room("  networks:\n", "  feeds: [{name: mains, site: east}]\n  networks:\n", "[lan]}",
+                "[lan], supplies: [{source: mains}]}");
     }
 
     private static Design moved(Design design) {
