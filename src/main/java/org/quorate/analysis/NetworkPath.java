@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Topology;
@@ -26,6 +27,31 @@ public final class NetworkPath {
         /// Returns the site where its traffic enters the network. Its own cable may have carried it there from another site.
         Optional<ElementId> entrySite(Topology topology) {
             return attachment.flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device)).or(endpoint::site);
+        }
+
+        /// Returns the direct cable in its physical port.
+        Optional<DirectCable> directCable(Topology topology) {
+            return attachment.map(Attachment::ports).filter(ports -> !ports.isEmpty())
+                    .flatMap(ports -> ports.getLast().directCableIn(topology));
+        }
+
+        /// Whether neither end has a direct cable, or that cable joins them in its network. A host forwards nothing.
+        boolean fitsCableOf(End to, Topology topology) {
+            Optional<DirectCable> near = directCable(topology);
+            Optional<DirectCable> far = to.directCable(topology);
+            if (near.equals(far)) {
+                return near.isEmpty() || network().equals(to.network());
+            }
+            // A managed VM or floating IP address is assumed to run on a connected host until it is placed.
+            Endpoint other = near.isEmpty() ? endpoint : to.endpoint;
+            boolean isUnplaced = other.resource().isPresent() && other.host().isEmpty();
+            boolean testsOwnPort = to.endpoint.needs().isEmpty() && through().isPresent() && through().equals(to.through());
+            return network().equals(to.network()) && (isUnplaced || testsOwnPort);
+        }
+
+        /// Returns its switch, or the host at the other end of its direct cable.
+        Optional<ElementId> through() {
+            return attachment.flatMap(Attachment::through);
         }
 
         Stream<String> names() {

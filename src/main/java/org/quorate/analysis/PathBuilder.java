@@ -48,13 +48,12 @@ final class PathBuilder {
         if (staysInHost()) {
             return new NetworkPath(from, to, virtualParts(from), segments, virtualParts(to).reversed(), blocking, assumptions);
         }
-        DirectPaths direct = new DirectPaths(topology);
-        Optional<DirectCable> cable = direct.cable(from).or(() -> direct.cable(to));
+        Optional<DirectCable> cable = from.directCable(topology).or(() -> to.directCable(topology));
         if (cable.isPresent()) {
-            if (!direct.canJoin(from, to)) {
+            if (!from.fitsCableOf(to, topology)) {
                 blocking.add(Part.of(cable.get().network()));
             }
-            return new NetworkPath(from, to, direct.parts(from), segments, direct.parts(to).reversed(), blocking, assumptions);
+            return new NetworkPath(from, to, directParts(from), segments, directParts(to).reversed(), blocking, assumptions);
         }
         addCableToOtherSite(sites, from);
         if (isRouted()) {
@@ -99,6 +98,19 @@ final class PathBuilder {
 
     private static List<Part> virtualParts(End end) {
         return Stream.concat(end.endpoint().needs().stream(), virtualPorts(end).stream()).toList();
+    }
+
+    /// Returns the parts from an endpoint to the far port of its direct cable.
+    private List<Part> directParts(End end) {
+        List<Part> parts = new ArrayList<>(end.endpoint().needs());
+        end.attachment().ifPresent(own -> parts.addAll(own.ports()));
+        end.directCable(topology).ifPresent(cable -> cable.ends().forEach(each -> parts.add(Part.port(each))));
+        end.network().map(Part::of).ifPresent(parts::add);
+        if (end.endpoint().needs().isEmpty()) {
+            // The test of an interface ends at the other host.
+            end.through().map(Part::of).ifPresent(parts::add);
+        }
+        return parts.stream().distinct().toList();
     }
 
     /// Returns the parts from an endpoint to its network.

@@ -17,12 +17,10 @@ public final class Routes {
     private final Facts facts;
     private final SiteGraph sites;
     private final SwitchGraph switches;
-    private final DirectPaths direct;
     private final Lazy<Boolean> mayBeCut = new Lazy<>(this::lacksANetwork);
 
     Routes(Facts facts) {
         this.facts = facts;
-        direct = new DirectPaths(facts.topology());
         sites = new SiteGraph(facts.topology());
         switches = new SwitchGraph(facts.topology(), sites);
     }
@@ -81,13 +79,13 @@ public final class Routes {
         for (End from : starts) {
             targets.stream().filter(to -> !shareNetwork || from.network().equals(to.network())).forEach(to -> all.add(List.of(from, to)));
         }
-        List<List<End>> joined = all.stream().filter(ends -> direct.canJoin(ends.getFirst(), ends.getLast())).toList();
+        List<List<End>> joined = all.stream().filter(ends -> ends.getFirst().fitsCableOf(ends.getLast(), facts.topology())).toList();
         (joined.isEmpty() ? all : joined).forEach(ends -> pair.accept(ends.getFirst(), ends.getLast()));
     }
 
     /// A direct cable leads to no router. A host that lists only such cables has another port, unless the flow is bound to those.
     private List<End> routable(Flow.Purpose purpose, List<End> ends) {
-        if (!ends.stream().allMatch(end -> direct.cable(end).isPresent())) {
+        if (!ends.stream().allMatch(end -> end.directCable(facts.topology()).isPresent())) {
             return ends;
         }
         Endpoint endpoint = ends.getFirst().endpoint();

@@ -30,7 +30,7 @@ class DirectCableLawTest {
             cluster:
               corosync: {links: [{number: 0, network: ring}]}
               quorumDevices: [{name: qnetd, net: {host: 10.0.0.99}}]
-              nodes: [{node: n1..n4, machine: "%s{n}", addresses: ["10.0.0.{n}"]}]
+              nodes: [{node: n1..n4, machine: "h{n}", addresses: ["10.0.0.{n}"]}]
             """;
 
     @Test
@@ -43,7 +43,8 @@ class DirectCableLawTest {
     }
 
     private static List<String> wrongPaths(Random random) throws UnusableFileException {
-        Design design = cabled(DesignText.parse("law", DESIGN.formatted(random.nextBoolean() ? "h" : "v")).design(), random);
+        String text = random.nextBoolean() ? DESIGN : DESIGN.replace("machine: \"h", "machine: \"v");
+        Design design = cabled(DesignText.parse("law", text).design(), random);
         Facts facts = Facts.of(design.topology());
         List<DirectCable> cables = DirectCable.all(facts.topology());
         List<Part> failed = facts.faultTree().parts().stream().filter(part -> canFail(part, facts) && random.nextInt(6) == 0).toList();
