@@ -1,13 +1,16 @@
 package org.quorate.cib;
 
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import javax.xml.stream.util.StreamReaderDelegate;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -20,11 +23,17 @@ final class HardenedXml extends StreamReaderDelegate {
     static final int LONGEST_TEXT = 64 << 20;
     private static final int DEEPEST = 64;
     private static final int LONGEST_VALUE = 1 << 20;
-    /// the parser names breaches of the namespace rules by address
-    private static final Pattern TWICE = Pattern.compile("#AttributeNotUnique\\?([^&]*)&(.*)");
-    private static final Pattern UNBOUND = Pattern.compile("#(?:Element|Attribute)PrefixUnbound\\?(.*)");
-    private static final Pattern TOO_MANY = Pattern.compile("Element \"(.*)\" has more than \"(\\d+)\" attributes");
+    private static final String DOCTYPE = "<!DOCTYPE";
+    private static final String ENDS_EARLY = "The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'";
+    /// The sentences for the parser's error codes. It has no text of its own for the codes of namespaces, and appends their arguments.
+    private static final Map<Pattern, String> BY_CODE = Map.of(
+            Pattern.compile("#AttributeNotUnique\\?([^&]*)&(.*)"), "Attribute %2$s appears twice in element %1$s",
+            Pattern.compile("#ElementPrefixUnbound\\?[^&]*&(.*)"), "Element %s has a namespace prefix, which is not valid in a CIB",
+            Pattern.compile("#AttributePrefixUnbound\\?[^&]*&([^&]*)"), "Attribute %s has a namespace prefix, which is not valid in a CIB",
+            Pattern.compile("^JAXP00010002"), "An element has too many attributes",
+            Pattern.compile("^JAXP00010005"), "A name is longer than 1,000 characters");
 
+    private final Input input;
     private int depth;
     private int comments;
     private int firstText;
@@ -40,26 +49,60 @@ final class HardenedXml extends StreamReaderDelegate {
         Refused(String message, Location location) {
             super(message, location);
         }
+    }
+
+    /// The text, which notes whether the parser has tried to read beyond its end.
+    private static final class Input extends StringReader {
+
+        private final String text;
+        private boolean isExhausted;
+
+        Input(String text) {
+            super(text);
+            this.text = text;
+        }
 
         @Override
-        public String getMessage() {
-            return super.getMessage().substring(super.getMessage().indexOf("Message: ") + "Message: ".length());
+        public int read(char[] buffer, int offset, int length) throws IOException {
+            int count = super.read(buffer, offset, length);
+            isExhausted |= count < 0;
+            return count;
+        }
+
+        /// Replaces the parser's error if the text at its position shows a better cause.
+        XMLStreamException explained(XMLStreamException error) {
+            Location location = error.getLocation();
+            if (location == null || location.getLineNumber() < 1) {
+                return error;
+            }
+            String fromLine = text.lines().skip(location.getLineNumber() - 1L).collect(Collectors.joining("\n"));
+            int column = location.getColumnNumber() - 1;
+            if (fromLine.startsWith(DOCTYPE, column - DOCTYPE.length())) {
+                return new Refused("An element contains a document type declaration (DOCTYPE), which is not valid in a CIB", location);
+            }
+            // the parser also looks ahead, for example to compare an end tag with a longer name
+            return isExhausted && fromLine.indexOf('>', column) < 0 ? new Refused(ENDS_EARLY, location) : error;
         }
     }
 
-    private HardenedXml(XMLStreamReader parent) {
-        super(parent);
+    private HardenedXml(Input input) {
+        this.input = input;
     }
 
     static HardenedXml of(String text) throws XMLStreamException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(text));
+        HardenedXml reader = new HardenedXml(new Input(text));
+        try {
+            reader.setParent(factory.createXMLStreamReader(reader.input));
+        } catch (XMLStreamException malformed) {
+            throw reader.input.explained(malformed);
+        }
         if ("1.1".equals(reader.getVersion())) {
             throw new Refused("The file declares XML 1.1; a CIB must be XML 1.0", reader.getLocation());
         }
-        return new HardenedXml(reader);
+        return reader;
     }
 
     /// Lets `<status>` through as well.
@@ -83,7 +126,7 @@ final class HardenedXml extends StreamReaderDelegate {
         int event;
         do {
             firstLine = getLocation().getLineNumber();
-            event = super.next();
+            event = nextOfParser();
         } while (!passes(event));
         if (event == START_ELEMENT) {
             depth++;
@@ -92,6 +135,14 @@ final class HardenedXml extends StreamReaderDelegate {
             depth--;
         }
         return event;
+    }
+
+    private int nextOfParser() throws XMLStreamException {
+        try {
+            return super.next();
+        } catch (XMLStreamException malformed) {
+            throw input.explained(malformed);
+        }
     }
 
     /// Whether the event is for the reader; if it begins something to be skipped, that is skipped.
@@ -126,7 +177,7 @@ final class HardenedXml extends StreamReaderDelegate {
         int open = 1;
         int inside = 0;
         while (open > 0) {
-            int event = super.next();
+            int event = nextOfParser();
             inside += event == START_ELEMENT ? 1 : 0;
             open += event == START_ELEMENT ? 1 : event == END_ELEMENT ? -1 : 0;
             if (open > DEEPEST) {
@@ -178,24 +229,15 @@ final class HardenedXml extends StreamReaderDelegate {
                 location == null ? 0 : location.getColumnNumber(), said.endsWith(".") ? said : said + ".")));
     }
 
+    /// [XMLStreamException] puts the position in a line of its own before the message.
     private static String sentence(String message) {
-        String plain = message.contains("Message: ") ? message.substring(message.indexOf("Message: ") + "Message: ".length()) : message;
-        Matcher twice = TWICE.matcher(plain);
-        Matcher unbound = UNBOUND.matcher(plain);
-        Matcher tooMany = TOO_MANY.matcher(plain);
-        if (twice.find()) {
-            return "Attribute " + twice.group(2) + " appears twice in element " + twice.group(1);
-        } else if (unbound.find()) {
-            return "Namespace prefixes are not valid in a CIB: " + unbound.group(1).replace("&", ", ");
+        String plain = message.replaceFirst("^ParseError at .*\\nMessage: ", "");
+        for (Map.Entry<Pattern, String> known : BY_CODE.entrySet()) {
+            Matcher code = known.getKey().matcher(plain);
+            if (code.find()) {
+                return known.getValue().formatted(IntStream.rangeClosed(1, code.groupCount()).mapToObj(code::group).toArray());
+            }
         }
-        if (plain.contains("Scanner State 24")) {
-            return "An element contains a document type declaration (DOCTYPE), which is not valid in a CIB";
-        } else if (plain.contains("must start and end within the same entity") || plain.contains("Premature end of file")) {
-            return XmlText.ENDS_EARLY;
-        } else if (plain.contains("The length of entity")) {
-            return "A name is longer than 1,000 characters";
-        }
-        return tooMany.find() ? "Element " + tooMany.group(1) + " has more than " + tooMany.group(2) + " attributes"
-                : plain.strip().replaceFirst("^JAXP\\d+: *", "");
+        return plain.strip().replaceFirst("^JAXP\\d+: *", "");
     }
 }

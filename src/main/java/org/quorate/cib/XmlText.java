@@ -14,9 +14,6 @@ import org.quorate.finding.UnusableFileException;
 /// XML elements as text and back: the one place where XML is escaped.
 public final class XmlText {
 
-    public static final String ENDS_EARLY =
-            "The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'.";
-
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}._-]*");
 
     private final StringBuilder out = new StringBuilder();

@@ -2,6 +2,7 @@ package org.quorate.importing;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,13 +40,20 @@ final class Sections {
 
     /// Wraps the sections in one element, without changing their lines.
     static String document(String text) {
-        return "<configuration>" + text.replaceAll(DECLARATION, "") + "</configuration>";
+        return opened(text) + "</configuration>";
+    }
+
+    private static String opened(String text) {
+        return "<configuration>" + text.replaceAll(DECLARATION, "").stripTrailing();
     }
 
     static CibDraft read(String text) {
         CibDraft draft = CibDraft.ofParts();
         try {
-            for (XmlElement section : XmlText.parse(document(text)).children()) {
+            Optional<XmlElement> whole = XmlText.tryParse(document(text));
+            // the added end tag must not get the blame for a text that ends early
+            XmlElement configuration = whole.isPresent() ? whole.get() : XmlText.parse(opened(text));
+            for (XmlElement section : configuration.children()) {
                 List<ClusterPart> parts = ClusterPart.in(section.name());
                 if (parts.isEmpty() || !draft.unknown().containsAll(parts)) {
                     draft.tell(Severity.ERROR, line(text, text.lastIndexOf("<" + section.name())),
@@ -60,10 +68,7 @@ final class Sections {
             draft.lines().applied(1, line(text, text.lastIndexOf('>')));
             rest.lines().findFirst().ifPresent(first -> draft.unread(line(text, text.length() - rest.length()), first));
         } catch (UnusableFileException malformed) {
-            int last = line(text, text.stripTrailing().length());
-            boolean isUnclosed = names(text).stream().anyMatch(name -> !text.contains("</" + name) && !text.contains("<" + name + "/>"));
-            malformed.problems().forEach(problem -> draft.tell(Severity.ERROR, problem.line(),
-                    isUnclosed && problem.line() >= last ? XmlText.ENDS_EARLY : problem.message()));
+            malformed.problems().forEach(problem -> draft.tell(Severity.ERROR, problem.line(), problem.message()));
             draft.lines().rejectedWithPrevious(1, (int) text.lines().count());
         }
         return draft;

@@ -48,7 +48,7 @@ class HostileInputTest {
                 Arguments.of("an entity from a file", FILE_ENTITY, "Line 1, column 58: A CIB cannot have a document type declaration (DOCTYPE). Remove it and any entities."),
                 Arguments.of("a namespace", "<cib xmlns=\"urn:x\"/>", "Line 1, column 21: Element cib uses an XML namespace, which is not valid in a CIB."),
                 Arguments.of("a prefix", "<cib><x:y xmlns:x=\"urn:x\"/></cib>", "Line 1, column 28: Element y uses an XML namespace, which is not valid in a CIB."),
-                Arguments.of("an unbound prefix", "<cib><x:y/></cib>", "Line 1, column 12: Namespace prefixes are not valid in a CIB: x, x:y."),
+                Arguments.of("an unbound prefix", "<cib><x:y/></cib>", "Line 1, column 12: Element x:y has a namespace prefix, which is not valid in a CIB."),
                 Arguments.of("too deep", "<cib>" + "<a>".repeat(100_000), "Line 1, column 198: Elements are nested more than 64 deep."),
                 Arguments.of("too deep in the status", "<cib><status>" + "<a>".repeat(100_000), "Line 1, column 206: Elements are nested more than 64 deep."),
                 Arguments.of("a huge value", "<cib a=\"" + "x".repeat((1 << 20) + 1) + "\"/>", "Line 1, column 1048589: Attribute a of cib is longer than 1 MiB."),
@@ -56,7 +56,7 @@ class HostileInputTest {
                 Arguments.of("an old schema", "<cib validate-with=\"transitional-0.6\"/>", "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result."),
                 Arguments.of("the old form of sets", "<cib><configuration><crm_config><cluster_property_set id=\"a\"><attributes><nvpair id=\"b\" name=\"c\" value=\"d\"/></attributes></cluster_property_set></crm_config></configuration></cib>",
                         "This CIB is from Pacemaker 0.6 or Heartbeat 2. Upgrade it with 'cibadmin --upgrade --force' on Pacemaker 1.1, and import the result."),
-                Arguments.of("many attributes", "<cib " + attributes(20_000) + "/>", "Line 1, column 1505: Element cib has more than 200 attributes."),
+                Arguments.of("many attributes", "<cib " + attributes(20_000) + "/>", "Line 1, column 1505: An element has too many attributes."),
                 Arguments.of("XML 1.1", "<?xml version=\"1.1\"?><cib a=\"&#1;\"/>", "Line 1, column 22: The file declares XML 1.1; a CIB must be XML 1.0."));
     }
 
