@@ -25,10 +25,10 @@ import org.quorate.model.Resource;
 /// @param owner   empty: the cluster
 /// @param stands  where it is, after "in"
 /// @param belongs where it is read, after "in"
-public record Misplaced(Optional<Resource> owner, String option, String stands, String belongs) {
+/// @param isParameter whether it is among the agent's parameters
+public record Misplaced(Optional<Resource> owner, String option, String stands, String belongs, boolean isParameter) {
 
     private static final String META = "the meta attributes of ";
-    private static final String PARAMETERS = "the parameters of ";
     private static final String RESOURCE_DEFAULTS = "the resource defaults";
     private static final String OPERATION_DEFAULTS = "the operation defaults";
     private static final String PROPERTIES = "the cluster properties";
@@ -36,10 +36,6 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     /// options of clones alone, with what counts without them
     private static final Map<String, String> OF_CLONES = Map.of("notify", "false", "interleave", "false", "promotable", "false",
             "clone-max", "", "clone-min", "0", "clone-node-max", "1", "promoted-max", "1", "promoted-node-max", "1");
-
-    public boolean isParameter() {
-        return stands.startsWith(PARAMETERS);
-    }
 
     /// Among the defaults and in corosync.conf.
     public static Stream<Misplaced> inCluster(Cluster cluster) {
@@ -75,7 +71,8 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
                         && facts.resources().primitives(resource).noneMatch(primitive -> mayRead(primitive, option)));
         Stream<String> asMeta = only(meta, resource.instanceAttributes()).filter(option -> !isAnyMeta(option)).filter(option -> facts
                 .resources().primitives(resource).anyMatch(each -> reads(each, option) && !NvSet.names(each.instanceAttributes(), option)));
-        return Stream.of(ofClone, all(owner, asParameters, PARAMETERS + name, "its meta attributes"),
+        return Stream.of(ofClone,
+                asParameters.distinct().map(option -> new Misplaced(owner, option, "the parameters of " + name, "its meta attributes", true)),
                 all(owner, asMeta, META + name, "the agent's parameters"),
                 resource instanceof Primitive primitive ? operations(primitive) : Stream.<Misplaced>empty()).flatMap(each -> each);
     }
@@ -148,7 +145,7 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
     }
 
     private static Stream<Misplaced> all(Optional<Resource> owner, Stream<String> options, String stands, String belongs) {
-        return options.distinct().map(option -> new Misplaced(owner, option, stands, belongs));
+        return options.distinct().map(option -> new Misplaced(owner, option, stands, belongs, false));
     }
 
     /// A meta attribute of a clone, as the Pacemaker of the cluster reads it.

@@ -76,7 +76,7 @@ final class ClusterSetup {
                 .set("secauth", words.value("--encryption").filter("1"::equals).isPresent() ? "" : "off")
                 .set("transport", words.value("--transport").orElse("udpu")).set("ip_version", words.flag("--ipv6") ? "ipv6" : "");
         TOTEM_FLAGS.forEach(name -> words.value("--" + name).ifPresent(value -> totem.set(name, value)));
-        QuorumCommands.OPTIONS.forEach(name -> words.value("--" + name).ifPresent(value -> corosync.quorum().set(name, value)));
+        PcsOptions.names("quorum").forEach(name -> words.value("--" + name).ifPresent(value -> corosync.quorum().set(name, value)));
     }
 
     static void update(ClusterState state, Arguments words) {

@@ -31,7 +31,7 @@ public final class PcsOptions {
         List<Row> rows = ROWS.stream().filter(row -> row.section().equals(section)).toList();
         options.forEach((name, value) -> {
             Row option = rows.stream().filter(row -> !row.isAdvice() && name.matches(row.names())).findFirst()
-                    .orElseThrow(() -> new Refusal("pcs has no " + section + " option %s" + advice(rows, name), name));
+                    .orElseThrow(() -> new Refusal("pcs has no " + section + " option %s" + advice(rows, names(section), name), name));
             if (!value.isEmpty()) {
                 checkValue(name, value, option.values());
             }
@@ -39,8 +39,12 @@ public final class PcsOptions {
         return options;
     }
 
-    private static String advice(List<Row> rows, String name) {
-        List<String> known = rows.stream().flatMap(row -> Pattern.compile("\\|").splitAsStream(row.names())).toList();
+    static List<String> names(String section) {
+        return ROWS.stream().filter(row -> row.section().equals(section) && !row.isAdvice())
+                .flatMap(row -> Pattern.compile("\\|").splitAsStream(row.names())).toList();
+    }
+
+    private static String advice(List<Row> rows, List<String> known, String name) {
         Optional<String> general = rows.stream().filter(Row::isAdvice).map(Row::values).findFirst();
         return Similar.to(name, known).map("did you mean %s?"::formatted).or(() -> general).map(" (%s)"::formatted).orElse("");
     }

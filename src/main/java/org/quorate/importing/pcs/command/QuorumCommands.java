@@ -9,7 +9,6 @@ import org.quorate.model.ClusterPart;
 /// Implements `quorum update` and the commands for the quorum device.
 final class QuorumCommands {
 
-    static final List<String> OPTIONS = List.of("auto_tie_breaker", "last_man_standing", "last_man_standing_window", "wait_for_all");
     private static final List<String> INCOMPATIBLE_WITH_DEVICE =
             List.of("auto_tie_breaker", "last_man_standing", "last_man_standing_window");
 
