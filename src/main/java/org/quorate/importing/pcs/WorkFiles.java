@@ -27,12 +27,12 @@ final class WorkFiles {
     WorkFiles(List<ShellCommand> commands) {
         this.commands = commands;
         savedOrPushed = commands.stream().flatMap(command -> saved(command).or(() -> pushed(command)).stream()).collect(Collectors.toSet());
-        changedFiles = commands.stream().flatMap(command -> changed(command).stream()).collect(Collectors.toSet());
+        changedFiles = commands.stream().flatMap(command -> command.changedFile().stream()).collect(Collectors.toSet());
     }
 
     /// Returns whether the next command changes the configuration. Otherwise it is recorded in the ledger here.
     boolean isChange(ShellCommand command, LineLedger ledger) {
-        Optional<String> stray = changed(command).filter(file -> !savedOrPushed.isEmpty() && !savedOrPushed.contains(file));
+        Optional<String> stray = command.changedFile().filter(file -> !savedOrPushed.isEmpty() && !savedOrPushed.contains(file));
         Optional<String> foreign = pushed(command).filter(file -> !changedFiles.contains(file) && !currentCopies.contains(file));
         if (stray.isPresent()) {
             ledger.rejected(command.firstLine(), command.lastLine(), ("This command never reaches the cluster: it changes the file %s, "
@@ -45,7 +45,7 @@ final class WorkFiles {
             saved(command).ifPresent(currentCopies::add);
             ledger.applied(command.firstLine(), command.lastLine());
         } else {
-            if (changed(command).isEmpty()) {
+            if (command.changedFile().isEmpty()) {
                 currentCopies.clear();
             }
             return true;
@@ -75,7 +75,7 @@ final class WorkFiles {
                 savedAt.put(file, live.size());
             });
             if (changes.contains(command)) {
-                changed(command).ifPresentOrElse(file -> unpushed.putIfAbsent(file, command), () -> live.add(command));
+                command.changedFile().ifPresentOrElse(file -> unpushed.putIfAbsent(file, command), () -> live.add(command));
             }
         }
         // The commands for a single file are a configuration by themselves.
@@ -87,22 +87,15 @@ final class WorkFiles {
     private static void warnOfUnpushed(CibDraft draft, ShellCommand command) {
         draft.tell(Severity.WARNING, command.firstLine(),
                 ("This change to the file %s is not pushed to the cluster. It is imported anyway. "
-                        + "Add 'pcs cluster cib-push'.").formatted(changed(command).orElseThrow()));
-    }
-
-    private static Optional<String> changed(ShellCommand command) {
-        List<String> words = command.words().stream().takeWhile(word -> !word.equals("--")).toList();
-        int flag = words.indexOf("-f");
-        return words.getFirst().equals("pcs") && flag > 0 && flag + 1 < words.size() ? Optional.of(normalized(words.get(flag + 1)))
-                : Optional.empty();
+                        + "Add 'pcs cluster cib-push'.").formatted(command.changedFile().orElseThrow()));
     }
 
     private static Optional<String> saved(ShellCommand command) {
-        return operands(command, "cib").flatMap(files -> files.stream().findFirst()).map(WorkFiles::normalized);
+        return operands(command, "cib").flatMap(files -> files.stream().findFirst()).map(ShellCommand::fileName);
     }
 
     private static Optional<String> pushed(ShellCommand command) {
-        return operands(command, "cib-push").flatMap(files -> files.stream().findFirst()).map(WorkFiles::normalized);
+        return operands(command, "cib-push").flatMap(files -> files.stream().findFirst()).map(ShellCommand::fileName);
     }
 
     /// Returns the files in `pcs cluster VERB FILE`, or nothing for another command.
@@ -110,9 +103,5 @@ final class WorkFiles {
         List<String> words = command.words().stream().filter(word -> !word.matches("--.*|(scope|diff-against)=.*")).toList();
         return words.size() > 2 && words.subList(0, 2).equals(List.of("pcs", "cluster")) && words.get(2).matches(verb)
                 ? Optional.of(words.subList(3, words.size())) : Optional.empty();
-    }
-
-    private static String normalized(String file) {
-        return file.replaceFirst("^\\./", "");
     }
 }

@@ -18,6 +18,19 @@ public record ShellCommand(int firstLine, int lastLine, List<String> words, Opti
         words = List.copyOf(words);
     }
 
+    /// Returns the copy of the CIB that `pcs -f FILE` changes.
+    public Optional<String> changedFile() {
+        List<String> options = words.stream().takeWhile(word -> !word.equals("--")).toList();
+        int flag = options.indexOf("-f");
+        boolean hasFile = words.getFirst().equals("pcs") && flag > 0 && flag + 1 < options.size();
+        return hasFile ? Optional.of(fileName(options.get(flag + 1))) : Optional.empty();
+    }
+
+    /// Returns a path in the form in which paths are compared.
+    public static String fileName(String path) {
+        return path.replaceFirst("^\\./", "");
+    }
+
     /// Whether the command leaves something that a later `pcs cluster setup` does not undo, such as a file.
     public boolean outlastsSetup() {
         return SideEffects.outlastsSetup(words);

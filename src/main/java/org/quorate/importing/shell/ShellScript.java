@@ -1,5 +1,7 @@
 package org.quorate.importing.shell;
 
+import static org.quorate.importing.shell.ShellCommand.fileName;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +62,7 @@ public final class ShellScript {
         for (int index = 0; index < script.lines.size();) {
             index = script.read(index);
         }
-        script.preparations.forEach(script::rejectUnknown);
+        script.accountForPreparations();
         return List.copyOf(script.commands);
     }
 
@@ -181,15 +183,37 @@ public final class ShellScript {
                 : "Unknown command%s. If it does not change the cluster, remove the line.".formatted(shownName(command)));
     }
 
-    private void skipPreparations() {
-        for (SimpleCommand command : preparations) {
-            // it may have changed the files that it names, so a command that loads one is refused
-            command.outline().forEach(word -> files.remove(fileName(word)));
-            ledger.skipped(command.firstLine(), command.lastLine(), SkipReason.BEFORE_SETUP);
-            ledger.warning(command.firstLine(), ("Unknown command%s is skipped, because the cluster is set up later. "
-                    + "If it writes cluster settings to a file, import that file too.").formatted(shownName(command)));
+    private void accountForPreparations() {
+        if (preparations.isEmpty() || commands.stream().noneMatch(ShellCommand::setsUpCluster)) {
+            preparations.forEach(this::rejectUnknown);
+            return;
         }
-        preparations.clear();
+        boolean mayMatter = usesFileOlderThan(preparations.getLast().firstLine());
+        for (SimpleCommand command : preparations) {
+            if (mayMatter) {
+                ledger.rejected(command.firstLine(), command.lastLine(), ("Unknown command%s may write a file that a later command uses. "
+                        + "If it does not, remove the line.").formatted(shownName(command)), LineLedger.ALL_PARTS);
+            } else {
+                ledger.skipped(command.firstLine(), command.lastLine(), SkipReason.BEFORE_SETUP);
+                ledger.warning(command.firstLine(), ("Unknown command%s is skipped, because the cluster is set up later. "
+                        + "If it writes cluster settings to a file, import that file too.").formatted(shownName(command)));
+            }
+        }
+    }
+
+    /// Whether a command after the line uses a file that the text wrote before that line, or a copy of the CIB that it never saved.
+    private boolean usesFileOlderThan(int line) {
+        Set<String> savedCibs = new HashSet<>();
+        for (ShellCommand command : commands) {
+            if (command.words().containsAll(List.of("cluster", "cib"))) {
+                command.words().forEach(word -> savedCibs.add(fileName(word)));
+            }
+            boolean loadsOlderFile = command.firstLine() >= line && command.input().filter(input -> input.firstLine() < line).isPresent();
+            if (loadsOlderFile || command.changedFile().filter(file -> !savedCibs.contains(file)).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// @return nothing if the line does not have the name as it was parsed
@@ -300,9 +324,6 @@ public final class ShellScript {
         } else {
             ShellCommand added = new ShellCommand(command.firstLine(), command.lastLine(), words, input);
             commands.add(added);
-            if (added.setsUpCluster()) {
-                skipPreparations();
-            }
             isPastPreparation |= added.setsUpCluster() || added.outlastsSetup();
         }
     }
@@ -336,10 +357,6 @@ public final class ShellScript {
             throw new UnknownValueException("input from a file that the text does not write. Use a here-document");
         }
         return content;
-    }
-
-    private static String fileName(String path) {
-        return path.replaceFirst("^\\./", "");
     }
 
     private void reject(SimpleCommand command, String message) {

@@ -104,6 +104,23 @@ class SessionTextTest {
         assertThat(checked.err() + checked.out()).contains(":1: Unknown command 'apt-key' is skipped").containsPattern("\\(lines? 2\\b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"./prepare.sh\n" + SETUP + "pcs -f a.xml resource create web Dummy\npcs cluster cib-push a.xml\n",
+            "cat > web.crm <<EOF\nprimitive web Dummy\nEOF\n./prepare.sh\ncrm cluster init -y\ncrm configure load update web.crm\n"})
+    void anUnknownCommandMattersIfItMayHaveWrittenAFileThatIsUsed(String text) {
+        assertThat(imported(text.replace("./prepare.sh\n", "")).code()).isZero();
+        assertThat(imported(text).code()).isEqualTo(2);
+        assertThat(imported(text).err()).contains("Unknown command './prepare.sh'");
+        assertThat(Answer.typing(text, "check", "--partly", "-").out()).contains("skipped lines change nothing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SETUP + "pcs cluster cib > a.xml\npcs -f ./a.xml resource create web Dummy\npcs cluster cib-push a.xml\n",
+            "cat > web.crm <<EOF\nprimitive web Dummy\nEOF\ncrm cluster init -y\ncrm configure load update web.crm\n"})
+    void anUnknownCommandCannotChangeAFileThatIsWrittenAfterIt(String text) {
+        assertSameDesign("./prepare.sh\n" + text, text);
+    }
+
     @Test
     void aFileThatASkippedCommandNamesMattersOnlyIfItIsLoaded() {
         String text = "cat > web.crm <<EOF\nprimitive web Dummy\nEOF\nprepare web.crm\ncrm cluster init -y\n";
