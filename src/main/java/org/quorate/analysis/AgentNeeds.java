@@ -15,6 +15,7 @@ import org.quorate.model.Numbers;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Replica;
+import org.quorate.model.Resource;
 
 /// What agents ask of the cluster before they start anything.
 ///
@@ -37,6 +38,13 @@ public final class AgentNeeds {
     /// The same for a prediction, which takes resource defaults that are not known as none.
     public static boolean isTakenAsUnnotified(Facts facts, Primitive primitive) {
         return facts.agent(primitive).is(AgentTrait.NEEDS_NOTIFY) && isUnnotified(facts, primitive, true);
+    }
+
+    /// Whether a resource may be in a clone that the input does not show. An excerpt can omit the command or object that adds the clone.
+    public static boolean mayHaveUnseenClone(Facts facts, Resource resource) {
+        Resource outermost = facts.resources().outermost(resource);
+        boolean isExcerpt = facts.topology().cluster().unknown().containsAll(List.of(ClusterPart.NODES, ClusterPart.CONSTRAINTS));
+        return isExcerpt && !(outermost instanceof Clone || outermost instanceof Bundle);
     }
 
     private static boolean areDefaultsKnown(Facts facts) {

@@ -40,6 +40,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Elements;
 import org.quorate.model.Intentions;
 import org.quorate.model.NodeAttributeUse;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
 
 /// Makes a design of the files of a cluster. What a file is, is seen from its content.
@@ -68,6 +69,8 @@ public final class Importer {
     private static Imported read(List<NamedText> files, boolean keepSecrets, UnreadLines unread) throws UnusableFileException {
         Optional<CibParts> cib = Optional.empty();
         Optional<CorosyncParts> corosync = Optional.empty();
+        // a corosync.conf that is shortened; its settings are known only as far as it shows them
+        Optional<NamedText> excerpt = Optional.empty();
         List<NamedText> listings = new ArrayList<>();
         List<NamedText> surveys = new ArrayList<>();
         List<FileProblem> told = new ArrayList<>();
@@ -84,8 +87,9 @@ public final class Importer {
                 }
                 case SECTIONS, PCS, PCS_JSON, PCS_COMMANDS, PCS_STATUS, HA_CLUSTER, INVENTORY, CRMSH -> listings.add(file);
                 case COROSYNC -> {
-                    refuseSecond(file, corosync.isPresent(), "corosync.conf");
-                    String conf = file.text();
+                    refuseSecond(file, corosync.isPresent() || excerpt.isPresent(), "corosync.conf");
+                    boolean isPasted = !NamedText.isCorosyncFile(file.name());
+                    String conf = isPasted ? Omissions.without(file.text()) : file.text();
                     if (ClusterConfig.is(conf)) {
                         Listing listing = listing(List.of(file), List.of(), unread);
                         told.addAll(listing.problems());
@@ -94,6 +98,13 @@ public final class Importer {
                     } else {
                         CorosyncConf written = CorosyncConfReader.read(file.name(), conf);
                         positions.add(() -> CorosyncPositions.of(file.name(), written));
+                        Omissions.warnings(file.text()).forEach(warning -> told.add(warning.in(file.name())));
+                    }
+                    if (Omissions.hideCorosyncSettings(file)) {
+                        excerpt = Optional.of(new NamedText(file.name(), conf));
+                        told.add(new FileProblem(Severity.WARNING, 0, 0, "corosync.conf is shortened, so it counts as missing. "
+                                + "Only its totem and quorum options are used, not its nodes, votes or links.", file.name()));
+                        continue;
                     }
                     corosync = Optional.of(CorosyncImport.parts(file.name(), conf, keepSecrets));
                     corosync.get().problems().forEach(problem -> told.add(problem.in(file.name())));
@@ -125,6 +136,12 @@ public final class Importer {
                 }
             }
         }
+        if (excerpt.isPresent()) {
+            NamedText shown = excerpt.get();
+            CibParts known = cib.orElseThrow(() -> shortenedAlone(files));
+            cib = Optional.of(withQuorum(known, CorosyncImport.parts(shown.name(), shown.text(), keepSecrets),
+                    CorosyncConfReader.read(shown.name(), shown.text())));
+        }
         if (cib.isEmpty() && corosync.isEmpty()) {
             if (!listings.isEmpty()) {
                 throw unusable(listings.getFirst(), "An Ansible inventory cannot be imported on its own. Add the playbook with the ha_cluster variables.");
@@ -146,6 +163,13 @@ public final class Importer {
         told.addAll(survey.problems(design.topology()));
         return new Imported(design, form, corosync.isPresent(), survey, Optional.empty(), told, omittedLines,
                 new SourcePositions(design.topology(), positions));
+    }
+
+    private static UnusableFileException shortenedAlone(List<NamedText> files) {
+        NamedText file = files.stream().filter(each -> Form.of(each.text()) == Form.COROSYNC).findFirst().orElseThrow();
+        int line = Omissions.warnings(file.text()).getFirst().line();
+        return new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, line, 0, "Text is omitted here, so the "
+                + "quorum and network settings are unknown. Import the complete corosync.conf. If no setting is omitted, remove the line.")));
     }
 
     /// `<configuration>` names no schema, and a design without one counts as drawn: as if it knew corosync and sbd.
@@ -170,14 +194,18 @@ public final class Importer {
     /// `pcs config` has the quorum options and the quorum device, and nothing else of corosync.conf. Commands without `cluster setup`
     /// can also have totem options. Unlike in a whole file, an absent option is unknown, and does not have the default of Corosync.
     private static CibParts withQuorum(CibParts cib, CorosyncParts said, CorosyncConf written) {
-        return new CibParts(cib.cluster().withCorosync(Corosync.DEFAULT.withQuorum(stated(said.corosync().quorum(), written, "quorum"))
-                .withTotem(stated(said.corosync().totem(), written, "totem"))),
-                Stream.<Element>concat(cib.elements().stream(), said.device().stream()).toList(), cib.problems());
+        Optional<QuorumDevice> device = said.device().filter(_ -> cib.elements().stream().noneMatch(QuorumDevice.class::isInstance));
+        Corosync known = cib.cluster().corosync();
+        return new CibParts(cib.cluster().withCorosync(known.withQuorum(stated(known.quorum(), said.corosync().quorum(), written, "quorum"))
+                .withTotem(stated(known.totem(), said.corosync().totem(), written, "totem"))),
+                Stream.<Element>concat(cib.elements().stream(), device.stream()).toList(), cib.problems());
     }
 
-    private static Map<String, String> stated(Map<String, String> options, CorosyncConf written, String section) {
+    private static Map<String, String> stated(Map<String, String> known, Map<String, String> options, CorosyncConf written,
+            String section) {
         Map<String, String> stated = new LinkedHashMap<>(options);
         stated.keySet().removeIf(key -> written.sections(section).stream().allMatch(each -> each.value(key).isEmpty()));
+        known.forEach(stated::putIfAbsent);
         return stated;
     }
 

@@ -26,6 +26,11 @@ public record NamedText(String name, String text, String node, List<NamedText> c
         return new NamedText(name, text, newNode, copies);
     }
 
+    /// Corosync would refuse prose, omissions and invisible characters in its own file, so they are faults to report.
+    public static boolean isCorosyncFile(String name) {
+        return name.endsWith("corosync.conf");
+    }
+
     /// Its node, else its name.
     public String origin() {
         return node.isEmpty() ? name : node;

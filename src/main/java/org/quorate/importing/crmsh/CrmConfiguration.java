@@ -40,9 +40,16 @@ public final class CrmConfiguration {
         CibDraft draft = new CibDraft();
         CrmObjects objects = run(text, new Shadows(), draft);
         List<Statement> statements = Statement.ofListing(text);
-        if (!statements.isEmpty() && statements.getLast().isCutOff()) {
-            // objects of any kind may follow the nodes, and the last object is incomplete
+        boolean isCutOff = !statements.isEmpty() && statements.getLast().isCutOff();
+        // Every cluster has nodes, which crmsh prints first, and properties, which it prints after the resources and constraints.
+        // A file that was written by hand can do without properties if it has a fence device.
+        boolean endsEarly = objects.in("crm_config").isEmpty() && !hasFenceDevice(objects);
+        boolean isExcerpt = !hasCommands(text) && (objects.in("nodes").isEmpty() || endsEarly);
+        if (isCutOff || isExcerpt) {
             EnumSet.complementOf(EnumSet.of(ClusterPart.NODES, ClusterPart.PARAMETERS, ClusterPart.OPERATIONS)).forEach(draft::lacks);
+        }
+        if (isCutOff) {
+            // the last object is incomplete
             ClusterPart.in(ObjectWords.SECTIONS.getOrDefault(statements.getLast().keyword(), "resources")).forEach(draft::lacks);
         }
         if (objects.in("nodes").isEmpty()) {
@@ -83,11 +90,15 @@ public final class CrmConfiguration {
         return objects;
     }
 
+    private static boolean hasFenceDevice(CrmObjects objects) {
+        return objects.in("resources").stream().anyMatch(each -> CrmObject.has(each.element(), "class", "stonith"));
+    }
+
     /// Commands do not show the parts of the configuration that they leave alone.
     private static void noteUntouched(CrmObjects objects, CibDraft draft) {
         Stream.of("crm_config", "nodes", "resources", "constraints", CrmObject.TOPOLOGY, "tags", "rsc_defaults", "op_defaults")
                 .filter(section -> !objects.hasUsed(section)).forEach(section -> ClusterPart.in(section).forEach(draft::lacks));
-        if (objects.in("resources").stream().noneMatch(each -> CrmObject.has(each.element(), "class", "stonith"))) {
+        if (!hasFenceDevice(objects)) {
             draft.lacks(ClusterPart.FENCE_DEVICES);
         }
         if (!objects.unpredictableMoves().isEmpty()) {

@@ -44,9 +44,11 @@ public final class PcsConfig {
     private final List<String> nodes = new ArrayList<>();
     /// The first lines of the resources within groups and clones. pcs shows such a fence device again on its own.
     private final Set<String> members = new HashSet<>();
+    private final boolean listsPacemakerNodes;
 
-    private PcsConfig(CibDraft draft) {
+    private PcsConfig(CibDraft draft, List<Block> blocks) {
         this.draft = draft;
+        listsPacemakerNodes = blocks.stream().anyMatch(block -> block.head().equals("Pacemaker Nodes") && !block.children().isEmpty());
         ledger = new BlockLedger(draft);
         sets = new SetText(ledger);
         resources = new ResourceText(draft, ledger, sets);
@@ -64,8 +66,8 @@ public final class PcsConfig {
     public static CibDraft read(String text) {
         List<Block> blocks = Block.of(text.lines().toList());
         // `pcs resource config` and `pcs stonith config` say nothing of the rest
-        PcsConfig config =
-                new PcsConfig(blocks.stream().map(Block::head).allMatch(RESOURCES::contains) ? CibDraft.ofParts() : new CibDraft());
+        boolean hasOnlyResources = blocks.stream().map(Block::head).allMatch(RESOURCES::contains);
+        PcsConfig config = new PcsConfig(hasOnlyResources ? CibDraft.ofParts() : new CibDraft(), blocks);
         List.of(ClusterPart.PARAMETERS, ClusterPart.OPERATIONS).forEach(config.draft::says);
         blocks.stream().flatMap(block -> RESOURCES.contains(block.head()) ? Stream.of(block) : block.children().stream())
                 .filter(ResourceText::isResource).flatMap(PcsConfig::members).forEach(config.members::add);
@@ -108,10 +110,10 @@ public final class PcsConfig {
     private void section(Block block) {
         switch (block.head()) {
             case "Cluster Name" -> name(block);
-            case "Corosync Nodes" -> ledger.skip(block, SkipReason.REPEATED);
             case "Warning" -> ledger.skip(block, SkipReason.COMMAND_OUTPUT);
             case "UID/GID" -> ledger.skip(block, SkipReason.NOT_CONFIGURATION);
             case "Quorum" -> ClusterConfig.quorum(block, ledger).ifPresent(draft::corosync);
+            case "Corosync Nodes" -> corosyncNodes(block);
             case "Pacemaker Nodes" -> objects(block).forEach(this::nodes);
             case "Resources", "Stonith Devices" -> objects(block).forEach(this::resource);
             case "Resource", "Group", "Clone", "Master", "Bundle" -> resource(block);
@@ -179,6 +181,15 @@ public final class PcsConfig {
             } else {
                 new OldConstraints(ledger).read(kind, child);
             }
+        }
+    }
+
+    /// The CIB gets its nodes when the cluster first starts. From then on it has the better names, because Corosync may have addresses.
+    private void corosyncNodes(Block block) {
+        if (listsPacemakerNodes) {
+            ledger.skip(block, SkipReason.REPEATED);
+        } else {
+            objects(block).forEach(this::nodes);
         }
     }
 

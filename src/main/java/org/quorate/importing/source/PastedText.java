@@ -56,7 +56,7 @@ final class PastedText {
 
     /// @return the file itself if it has no configuration
     static Source read(NamedText file) {
-        CleanText clean = new CleanText(file.text(), isCorosyncFile(file.name()));
+        CleanText clean = new CleanText(file.text(), NamedText.isCorosyncFile(file.name()));
         PastedText text = new PastedText(file.name(), clean.lines());
         List<NamedText> hosts = text.cutHosts();
         text.choose(text.printed());
@@ -66,11 +66,6 @@ final class PastedText {
         List<FileProblem> told = Stream.of(doubts, text.warnings, clean.problems(), text.ledger.skippedLines(clean.lines(), 0))
                 .flatMap(List::stream).map(problem -> problem.in(file.name())).toList();
         return new Source(text.files.isEmpty() ? List.of(file) : text.files, told);
-    }
-
-    /// Corosync would refuse the prose and the invisible characters in its own file, so they are faults to report.
-    private static boolean isCorosyncFile(String name) {
-        return name.endsWith("corosync.conf");
     }
 
     /// Takes the entries of `/etc/hosts` out of the text, as one file for each host that a prompt names.
@@ -94,7 +89,7 @@ final class PastedText {
     }
 
     private List<Printed> printed() {
-        if (isCorosyncFile(name) && entries.size() == 1 && Form.of(String.join("\n", lines)) == Form.COROSYNC) {
+        if (NamedText.isCorosyncFile(name) && entries.size() == 1 && Form.of(String.join("\n", lines)) == Form.COROSYNC) {
             return List.of(new Printed(Form.COROSYNC, 0, lines, ""));
         }
         List<Printed> printed = new ArrayList<>();
@@ -208,10 +203,6 @@ final class PastedText {
         } else {
             markApplied(printed.from(), printed.lines());
             String text = "\n".repeat(printed.from()) + String.join("\n", printed.lines()) + (printed.to() == lines.size() ? "" : "\n");
-            if (printed.form() == Form.COROSYNC && !isCorosyncFile(name)) {
-                warnings.addAll(Omissions.warnings(text));
-                text = Omissions.without(text);
-            }
             files.add(new NamedText(name, PastedTextExtractor.withoutBlanksBefore(text)));
         }
     }

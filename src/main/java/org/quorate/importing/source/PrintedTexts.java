@@ -149,7 +149,8 @@ final class PrintedTexts {
                     start--;
                 }
                 text(from, start);
-                from = corosync(start, line, to);
+                // the mark may also end the listing above, so both get it
+                from = corosync(start > from && Omissions.areIn(lines.get(start - 1)) ? start - 1 : start, line, to);
                 line = from - 1;
             } else if (CLUSTER_NAME.matcher(lines.get(line)).lookingAt()) {
                 if (isNamed) {
@@ -180,6 +181,9 @@ final class PrintedTexts {
                 end = endOfSection(lines, line, to);
                 block.addAll(lines.subList(line, end));
                 isProse = false;
+            } else if (!isProse && Omissions.areIn(text)) {
+                block.add(text);
+                end = line + 1;
             } else {
                 isProse |= !TOP_LEVEL.matcher(text).matches()
                         || (!text.matches("\\s*+#.*|.*[{}].*") && (Prose.isSentence(text) || Prose.isLetterLine(text)));

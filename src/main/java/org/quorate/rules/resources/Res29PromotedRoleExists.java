@@ -65,8 +65,9 @@ final class Res29PromotedRoleExists extends BuiltInRule {
                 add(facts, speaking, each.then(), each.name());
             }
         });
+        speaking.keySet().removeIf(resource -> AgentNeeds.mayHaveUnseenClone(facts, resource));
         Stream<Problem> useless = facts.topology().all(Primitive.class).filter(each -> facts.agent(each).is(AgentTrait.NEEDS_PROMOTION))
-                .filter(primitive -> !isPromotable(facts.resources().outermost(primitive))
+                .filter(primitive -> !isPromotable(facts.resources().outermost(primitive)) && !AgentNeeds.mayHaveUnseenClone(facts, primitive)
                         && !speaking.containsKey(facts.resources().outermost(primitive)))
                 // RES-30 asks for the same clone
                 .filter(primitive -> facts.resources().outermost(primitive) instanceof Clone

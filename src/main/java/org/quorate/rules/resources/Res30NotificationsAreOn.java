@@ -29,7 +29,7 @@ final class Res30NotificationsAreOn extends BuiltInRule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(Primitive.class)
+        return facts.topology().all(Primitive.class).filter(primitive -> !AgentNeeds.mayHaveUnseenClone(facts, primitive))
                 .filter(primitive -> AgentNeeds.lacksNotifications(facts, primitive) || AgentNeeds.missesPromotions(facts, primitive)
                         || AgentNeeds.missesStops(facts, primitive))
                 .collect(Collectors.groupingBy(facts.resources()::outermost, LinkedHashMap::new, Collectors.toList()))

@@ -42,6 +42,7 @@ class ReportCommandTest {
             node 2: b
             primitive web ocf:pacemaker:Dummy op monitor interval=10s
             primitive old ocf:pacemaker:Dummy op monitor interval=10s
+            property cluster-name=shop
             """;
 
     private static Path imported(TestWindow window) throws Exception {

@@ -2,8 +2,14 @@ package org.quorate.importing.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Listings;
 import org.quorate.analysis.Facts;
@@ -35,6 +41,22 @@ class IncompleteListingsTest {
             property cib-bootstrap-options: \\
                 cluster-name=wood
             """;
+    private static final String TOTEM = "totem {\n  version: 2\n  cluster_name: wood\n}\n";
+    private static final String NODE_LIST = """
+            nodelist {
+              node {
+                ring0_addr: 192.0.2.1
+                name: oak
+                nodeid: 1
+              }
+              node {
+                ring0_addr: 192.0.2.2
+                name: elm
+                nodeid: 2
+              }
+            }
+            """;
+    private static final String QUORUM = "quorum {\n  provider: corosync_votequorum\n}\n";
 
     private static Answer imported(String text) {
         return Answer.typing(text, "import", "-", "-o", "-");
@@ -75,6 +97,77 @@ class IncompleteListingsTest {
         assertThat(answer.out() + answer.err()).contains(":7: The text ends inside an object");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"(?s)property.*", "node .*\n", "node .*\n|(?s:property.*)"})
+    void aCrmListingWithoutNodesOrPropertiesIsAnExcerpt(String cut) {
+        Answer answer = Answer.typing(CRM.replaceAll(cut, ""), "check", "-");
+
+        assertThat(answer.code()).isZero();
+        assertThat(answer.out()).containsSubsequence("If the input shows the whole cluster", "FEN-02");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pcs resource create disk ocf:linbit:drbd drbd_resource=r0\n",
+            "crm configure primitive disk ocf:linbit:drbd params drbd_resource=r0\n",
+            "pcs resource create db ocf:heartbeat:pgsql rep_mode=sync op monitor interval=4s role=Promoted\n"})
+    void aLaterCommandMayAddTheCloneThatAnAgentNeeds(String command) {
+        Answer answer = Answer.typing(command, "check", "-");
+
+        assertThat(answer.out().split("If the input shows the whole cluster", 2)).satisfiesExactly(
+                definite -> assertThat(definite).doesNotContain("RES-29", "RES-30"),
+                conditional -> assertThat(conditional).containsAnyOf("RES-29", "RES-30"));
+    }
+
+    @Test
+    void theCorosyncNodesCountOnlyIfPcsListsNoPacemakerNodes() {
+        String withoutPacemakerNodes = PCS_CONFIG.replace("Pacemaker Nodes:\n oak elm", "Corosync Nodes:\n oak elm\nPacemaker Nodes:");
+        String withAddresses = PCS_CONFIG.replace("Pacemaker Nodes:", "Corosync Nodes:\n 192.0.2.1 192.0.2.2\nPacemaker Nodes:");
+
+        assertThat(imported(withoutPacemakerNodes).out()).contains("oak").isEqualTo(imported(PCS_CONFIG).out());
+        assertThat(imported(withAddresses).out()).isEqualTo(imported(PCS_CONFIG).out());
+    }
+
+    static Stream<String> shortenedCorosyncConfs() {
+        return Stream.of(TOTEM + NODE_LIST + QUORUM.replace("}", "  ...\n}"), TOTEM.replace("}", "  [...]\n}") + NODE_LIST + QUORUM,
+                TOTEM + NODE_LIST.replace("nodeid: 2", "nodeid: 2\n    ...") + QUORUM, TOTEM + NODE_LIST + "...\n",
+                TOTEM + "...\n" + QUORUM, "...\n" + NODE_LIST + QUORUM, TOTEM + "...\nand further down\n\n" + NODE_LIST,
+                "Cluster Name: wood\nTransport: knet\nNodes:\n  oak:\n    Link 0 address: 192.0.2.1\n    nodeid: 1\n...\n");
+    }
+
+    @ParameterizedTest
+    @MethodSource("shortenedCorosyncConfs")
+    void aShortenedCorosyncConfAloneIsRefused(String conf) {
+        Answer answer = Answer.typing(conf, "check", "-");
+
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.err()).containsPattern("standard input:\\d+: Text is omitted here");
+    }
+
+    @ParameterizedTest
+    @MethodSource("shortenedCorosyncConfs")
+    void aShortenedCorosyncConfLeavesQuorumUnknown(String conf, @TempDir Path folder) throws IOException {
+        String listing = Files.writeString(folder.resolve("crm.txt"), CRM).toString();
+        String excerpt = Files.writeString(folder.resolve("excerpt.txt"), conf).toString();
+
+        assertThat(Answer.to("check", listing, excerpt).out()).contains("FEN-02", "INCOMPLETE").doesNotContain("QUO-", "NET-");
+        assertThat(Answer.to("sweep", listing, excerpt).out()).contains("two_node is unknown");
+    }
+
+    @Test
+    void theOptionsThatAShortenedCorosyncConfShowsAreUsed() {
+        String text = CRM + "\n" + QUORUM.replace("}", "  two_node: 0\n  ...\n}");
+
+        assertThat(Answer.typing(text, "sweep", "-").out()).contains("2 votes, 2 required");
+        assertThat(imported(PCS_CONFIG + "    wait_for_all: 0\n\n" + TOTEM.replace("}", "  token: 7000\n  ...\n}")).out())
+                .contains("wait_for_all", "7000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"logging {\n  ...\n}\n", "...\n"})
+    void anOmissionBesideTheCompleteSectionsKeepsTheirFindings(String rest) {
+        assertThat(Answer.typing(TOTEM + NODE_LIST + QUORUM + rest, "check", "-").out()).contains("error QUO-03");
+    }
+
     @Test
     void theObjectThatIsCutOffIsIncomplete() {
         assertThat(Listings.text("node oak\nprimitive vip IPaddr2 \\\n").topology().cluster().unknown()).contains(ClusterPart.PARAMETERS);
@@ -98,7 +191,8 @@ class IncompleteListingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"My CIB begins:\n\n<cib>\n <configuration>", "<cib>\n <configuration>\n  <nodes>\n   <node id=\"1",
-            "<resources>\n <group id=\"g\">\n  <primitive id=\"a\">\n  </primitive>"})
+            "<resources>\n <group id=\"g\">\n  <primitive id=\"a\">\n  </primitive>", "<cib>\n <configuration>\n  <nodes/>\n </configura",
+            "<resources>\n <group id=\"g\"/>\n</resources>\n<constraints"})
     void xmlThatIsCutOffIsRefusedWithItsLastLine(String text) {
         Answer answer = Answer.typing(text, "check", "-");
 
