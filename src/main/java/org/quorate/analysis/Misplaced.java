@@ -72,7 +72,8 @@ public record Misplaced(Optional<Resource> owner, String option, String stands, 
         Stream<String> asMeta = only(meta, resource.instanceAttributes()).filter(option -> !isAnyMeta(option)).filter(option -> facts
                 .resources().primitives(resource).anyMatch(each -> reads(each, option) && !NvSet.names(each.instanceAttributes(), option)));
         return Stream.of(ofClone,
-                asParameters.distinct().map(option -> new Misplaced(owner, option, "the parameters of " + name, "its meta attributes", true)),
+                asParameters.distinct().map(option -> new Misplaced(owner, option, "the parameters of " + name, "its meta attributes",
+                        true)),
                 all(owner, asMeta, META + name, "the agent's parameters"),
                 resource instanceof Primitive primitive ? operations(primitive) : Stream.<Misplaced>empty()).flatMap(each -> each);
     }

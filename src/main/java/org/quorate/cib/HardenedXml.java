@@ -24,7 +24,8 @@ final class HardenedXml extends StreamReaderDelegate {
     private static final int DEEPEST = 64;
     private static final int LONGEST_VALUE = 1 << 20;
     private static final String DOCTYPE = "<!DOCTYPE";
-    private static final String ENDS_EARLY = "The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'";
+    private static final String ENDS_EARLY =
+            "The text ends here, before the XML is complete. Import the complete output of 'cibadmin --query'";
     /// The sentences for the parser's error codes. It has no text of its own for the codes of namespaces, and appends their arguments.
     private static final Map<Pattern, String> BY_CODE = Map.of(
             Pattern.compile("#AttributeNotUnique\\?([^&]*)&(.*)"), "Attribute %2$s appears twice in element %1$s",

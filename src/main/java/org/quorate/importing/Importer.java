@@ -169,7 +169,8 @@ public final class Importer {
         NamedText file = files.stream().filter(each -> Form.of(each.text()) == Form.COROSYNC).findFirst().orElseThrow();
         int line = Omissions.warnings(file.text()).getFirst().line();
         return new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, line, 0, "Text is omitted here, so the "
-                + "quorum and network settings are unknown. Import the complete corosync.conf. If no setting is omitted, remove the line.")));
+                + "quorum and network settings are unknown. Import the complete corosync.conf. "
+                + "If no setting is omitted, remove the line.")));
     }
 
     /// `<configuration>` names no schema, and a design without one counts as drawn: as if it knew corosync and sbd.

@@ -67,7 +67,8 @@ final class Res29PromotedRoleExists extends BuiltInRule {
         });
         speaking.keySet().removeIf(resource -> AgentNeeds.mayHaveUnseenClone(facts, resource));
         Stream<Problem> useless = facts.topology().all(Primitive.class).filter(each -> facts.agent(each).is(AgentTrait.NEEDS_PROMOTION))
-                .filter(primitive -> !isPromotable(facts.resources().outermost(primitive)) && !AgentNeeds.mayHaveUnseenClone(facts, primitive)
+                .filter(primitive -> !isPromotable(facts.resources().outermost(primitive)) && !AgentNeeds.mayHaveUnseenClone(facts,
+                        primitive)
                         && !speaking.containsKey(facts.resources().outermost(primitive)))
                 // RES-30 asks for the same clone
                 .filter(primitive -> facts.resources().outermost(primitive) instanceof Clone
