@@ -18,7 +18,8 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
 
     /// width to height that a rack with newcomers comes near to
     private static final double TOWER = 0.5;
-    private static final Set<Box.Kind> DROPPED = Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE, Box.Kind.QUORUM_DEVICE);
+    private static final Set<Box.Kind> DROPPED =
+            Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE, Box.Kind.QUORUM_DEVICE);
 
     Pins within(BoxId newContainer, Room newRoom) {
         return new Pins(diagram, seats, newContainer, newRoom);
