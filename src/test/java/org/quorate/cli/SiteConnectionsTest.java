@@ -69,6 +69,11 @@ class SiteConnectionsTest {
     }
 
     @Test
+    void aTimeLimitAloneNeedsTheLinkToo() throws IOException {
+        assertThat(text(Answer.to("check", file(TWO_ROOMS.replace("survive: [host]", "within: 600"))))).contains(CONDITION);
+    }
+
+    @Test
     void onlyTheAnswerYesAddsTheLink() throws IOException {
         String design = file(TWO_ROOMS);
 

@@ -45,6 +45,8 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             List<GoalTrial> binding = trials.stream().filter(trial -> !isAccepted.test(trial.failure())).toList();
             conditions.addAll(new RecoveryConditions(context, kind).of(service, binding));
             conditions.addAll(new MirrorConditions(context, kind).onReplication(service, isAccepted.negate()));
+        } else {
+            conditions.addAll(new RecoveryConditions(context, kind).siteLinks(service, trials));
         }
         List<Downtime> partial = trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
                 .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();

@@ -61,7 +61,7 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
     }
 
     /// The second site of a pair is the object of its condition.
-    private List<Assumption> siteLinks(GoalService service, List<GoalTrial> trials) {
+    List<Assumption> siteLinks(GoalService service, List<GoalTrial> trials) {
         Stream<Outage> outages = trials.stream().map(GoalTrial::failure).distinct().map(each -> facts().faultTree().outage(each.parts()));
         return MissingSiteLinks.of(facts()).neededBy(user -> needs(service, user), new Lazy<>(outages::toList), kind != FailureKind.CRASH)
                 .stream().map(pair -> new Assumption(MissingFact.SITE_LINKS, Optional.of(Part.of(pair.second().id())),
