@@ -151,7 +151,8 @@ public final class MissingSiteLinks {
         alternatives.stream().flatMap(flow -> facts.routes().of(flow).paths().stream()).filter(NetworkPath::isCabled)
                 .forEach(path -> missing(path).map(pair -> across.computeIfAbsent(pair, _ -> new ArrayList<>())).orElse(drawn).add(path));
         boolean isFencing = alternatives.getFirst().purpose() == Purpose.FENCING;
-        return across.entrySet().stream().map(each -> new Need(each.getKey(), isFencing, drawn.isEmpty() ? List.of() : each.getValue(), drawn))
+        return across.entrySet().stream().map(each -> new Need(each.getKey(), isFencing, drawn.isEmpty() ? List.of() : each.getValue(),
+                drawn))
                 .toList();
     }
 

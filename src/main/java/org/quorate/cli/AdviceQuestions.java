@@ -97,7 +97,8 @@ final class AdviceQuestions {
             Fix yes = new Fix(edit.label(), edit, false);
             String question = "%s Met if %s. Is there a link between %s?".formatted(GoalMiss.RULE, conditions.clause(), link.names());
             Optional<Fix> chosen =
-                    asking.ask(question, List.of(yes), _ -> List.of(), reason -> List.of(condition.acceptance(reason, "", Optional.empty())));
+                    asking.ask(question, List.of(yes), _ -> List.of(), reason -> List.of(condition.acceptance(reason, "", Optional
+                            .empty())));
             design = applied(GoalMiss.RULE, chosen, design);
             if (chosen.filter(answer -> !answer.equals(yes)).isPresent()) {
                 break;

@@ -38,7 +38,8 @@ final class AskingDecision implements Fixer.Decision {
     }
 
     /// Lists some fixes below a question, and reads the choice.
-    Optional<Fix> ask(String question, List<Fix> fixes, Function<Fix, List<Price>> prices, Function<String, List<Settings.Waiver>> waivers) {
+    Optional<Fix> ask(String question, List<Fix> fixes, Function<Fix, List<Price>> prices, Function<String, List<
+            Settings.Waiver>> waivers) {
         streams.err().println(Terminal.line(question));
         for (int i = 0; i < fixes.size(); i++) {
             streams.err().printf("  %d  %s\n", i + 1, Terminal.line(fixes.get(i).label()));

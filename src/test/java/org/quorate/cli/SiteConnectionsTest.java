@@ -79,7 +79,8 @@ class SiteConnectionsTest {
 
         Answer.to("fix", design);
         Answer.to("fix", design, "GOAL-01");
-        assertThat(text(Answer.typing("\n\n", "fix", design, "GOAL-01", "--ask"))).containsOnlyOnce("Is there a link between east and west?");
+        assertThat(text(Answer.typing("\n\n", "fix", design, "GOAL-01", "--ask"))).containsOnlyOnce(
+                "Is there a link between east and west?");
         assertThat(Path.of(design)).content().doesNotContain("siteLinks");
 
         Answer.typing("1\n", "fix", design, "GOAL-01", "--ask");
@@ -141,7 +142,8 @@ class SiteConnectionsTest {
 
     @Test
     void noSampleOrLessonLacksALink() throws IOException {
-        try (Stream<Path> samples = Files.list(Path.of("samples")); Stream<Path> lessons = Files.walk(Path.of("src/main/resources/lessons"))) {
+        try (Stream<Path> samples = Files.list(Path.of("samples")); Stream<Path> lessons = Files.walk(Path.of(
+                "src/main/resources/lessons"))) {
             for (Path each : Stream.concat(samples, lessons).filter(path -> path.toString().endsWith(".yaml")).toList()) {
                 if (Files.readString(each).contains("\n  sites:")) {
                     assertThat(missingLinks(Files.readString(each))).as("%s", each).isEmpty();

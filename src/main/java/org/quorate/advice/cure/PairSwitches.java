@@ -19,7 +19,8 @@ final class PairSwitches implements Cure {
     private static Candidate candidate(LoneUplink uplink) {
         String below = uplink.below().name();
         String core = uplink.core().name();
-        Edit edit = Edit.put("Make %s and %s a pair of core switches".formatted(below, core), Uplinks.with(uplink.core(), uplink.below().id()));
+        Edit edit = Edit.put("Make %s and %s a pair of core switches".formatted(below, core), Uplinks.with(uplink.core(), uplink.below()
+                .id()));
         return new Candidate(edit, Optional.of(uplink.core().id()), Effort.RECABLING)
                 .needing("With uplinks: [%s] on %s, the two are a pair. Make sure that %1$s has its own connection to the clients."
                         .formatted(below, core));

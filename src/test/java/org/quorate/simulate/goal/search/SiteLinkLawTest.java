@@ -88,7 +88,8 @@ class SiteLinkLawTest {
         String resource = switch (outpost) {
             case CLUSTER_NODE, QNETD -> "";
             case REMOTE_NODE -> ", {primitive: n4, agent: 'ocf:pacemaker:remote', parameters: {server: 10.0.0.4}, machine: n4}";
-            case STORAGE -> ", {primitive: fs, agent: 'ocf:heartbeat:Filesystem', parameters: {device: /dev/sdb, directory: /d, fstype: xfs}}";
+            case STORAGE ->
+                    ", {primitive: fs, agent: 'ocf:heartbeat:Filesystem', parameters: {device: /dev/sdb, directory: /d, fstype: xfs}}";
         };
         String storage = "{name: array, place: s%d, ports: [{network: lan, through: sw%1$d}], luns: [{name: data, device: /dev/sdb}]}";
         return GoalCases.parsed("""
