@@ -25,7 +25,7 @@ public final class NetworkPath {
         }
 
         /// Returns the site where its traffic enters the network. Its own cable may have carried it there from another site.
-        Optional<ElementId> entrySite(Topology topology) {
+        public Optional<ElementId> entrySite(Topology topology) {
             return attachment.flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device)).or(endpoint::site);
         }
 
@@ -110,6 +110,11 @@ public final class NetworkPath {
     /// Whether it is open while nothing has failed.
     public boolean isCabled() {
         return isOpen(_ -> true);
+    }
+
+    /// Whether it is open while the parts of an outage are down.
+    public boolean survives(Outage outage) {
+        return isOpen(outage::forwards);
     }
 
     void forEachUsualPart(Consumer<Part> action) {

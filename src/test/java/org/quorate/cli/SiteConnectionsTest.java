@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.MissingSiteLinks;
+import org.quorate.analysis.paths.MissingSiteLinks;
 import org.quorate.model.Site;
 
 /// Tests the verdicts and questions about links, uplinks and direct cables.
@@ -70,7 +70,9 @@ class SiteConnectionsTest {
 
     @Test
     void aTimeLimitAloneNeedsTheLinkToo() throws IOException {
-        assertThat(text(Answer.to("check", file(TWO_ROOMS.replace("survive: [host]", "within: 600"))))).contains(CONDITION);
+        String design = file(TWO_ROOMS.replace("goals: [{survive: [host]}]", "intentions: {failOver: 600}"));
+
+        assertThat(text(Answer.to("check", design, "--verbose"))).contains(CONDITION);
     }
 
     @Test

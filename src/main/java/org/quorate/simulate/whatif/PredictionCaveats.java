@@ -11,17 +11,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
-import org.quorate.analysis.MissingSiteLinks;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Platform;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.paths.MissingSiteLinks;
 import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
@@ -50,7 +51,7 @@ public final class PredictionCaveats {
     static Stream<Gap> in(Facts facts, List<Outcome> outcomes) {
         return Stream.of(ObjectGap.merged(Stream.concat(ofMachines(facts), outcomes.stream().flatMap(each -> ofObjects(facts, each)))),
                 PathCaveats.ofInterfaces(facts, moved(facts, outcomes)), MissingSiteLinks.of(facts).gap().stream(),
-                QdeviceTimes.lateVote(facts).stream(),
+                ofLateVote(facts).stream(),
                 outcomes.stream().flatMap(each -> ofCluster(facts, each)).distinct()).flatMap(gaps -> gaps);
     }
 
@@ -66,6 +67,16 @@ public final class PredictionCaveats {
                 ColdStartCaveats.gaps(outcome), RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream(),
                 PathCaveats.ofQnetd(facts, outcome.partitions(), outcome.after()).stream(), RemoteResets.gap(facts, outcome).stream())
                 .flatMap(gaps -> gaps);
+    }
+
+    /// Returns the limit of the predictions if the vote of qnetd can come after Corosync has stopped waiting for it.
+    public static Optional<Gap> ofLateVote(Facts facts) {
+        return facts.topology().quorumDevice().map(QdeviceTimes::of)
+                .filter(times -> times.longestSilence() > facts.totem().detection() + times.syncTimeout())
+                .map(times -> new Gap("whether qnetd votes within sync_timeout", "yes; otherwise quorum is lost until it votes",
+                        ("qnetd can take %s to notice a lost node, which outlasts sync_timeout: assuming that it votes in time. Otherwise, "
+                                + "nodes that need the vote lose quorum until it comes. Lower the timeout of the quorum device")
+                                .formatted(Durations.seconds(times.longestSilence()))));
     }
 
     private static Stream<ObjectGap> ofMachines(Facts facts) {

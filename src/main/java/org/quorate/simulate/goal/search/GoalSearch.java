@@ -17,7 +17,6 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
-import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Scenario;
@@ -38,6 +37,7 @@ import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.ColdStartCaveats;
+import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -240,7 +240,8 @@ public final class GoalSearch {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         Stream<String> sentences =
                 Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                        outside.storage().stream(), cabling(columns), QdeviceTimes.lateVote(facts).map(gap -> gap.text() + ".").stream(),
+                        outside.storage().stream(), cabling(columns),
+                        PredictionCaveats.ofLateVote(facts).map(gap -> gap.text() + ".").stream(),
                         columns.stream().flatMap(GoalSearch::restarts))
                         .flatMap(each -> each).distinct();
         return Stream.concat(new Premises(facts).all(), sentences.map(Assumption::note)).toList();

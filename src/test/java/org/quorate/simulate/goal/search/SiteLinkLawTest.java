@@ -91,7 +91,8 @@ class SiteLinkLawTest {
             case STORAGE ->
                     ", {primitive: fs, agent: 'ocf:heartbeat:Filesystem', parameters: {device: /dev/sdb, directory: /d, fstype: xfs}}";
         };
-        String storage = "{name: array, place: s%d, ports: [{network: lan, through: sw%1$d}], luns: [{name: data, device: /dev/sdb}]}";
+        String storage = "{name: array, place: s%d, ports: [{network: lan, through: sw%1$d}], luns: [{name: data, device: /dev/sdb}]}"
+                .formatted(last);
         return GoalCases.parsed("""
                 quorate: 7
                 goals: [{services: [%s], survive: [crash, host, network, site]}]
@@ -110,7 +111,7 @@ class SiteLinkLawTest {
                   resources: [{primitive: app, agent: 'systemd:app', operations: [{name: monitor, interval: 30s}]}%s]
                   fencing: {by: [controller], secret: bmc-password}
                 """.formatted(outpost == Outpost.STORAGE ? "fs" : "app", sites, links, switches, hosts,
-                outpost == Outpost.STORAGE ? storage.formatted(last) : "",
+                outpost == Outpost.STORAGE ? storage : "",
                 outpost == Outpost.QNETD ? "{name: qnetd, place: n4, net: {host: 10.0.0.4, algorithm: lms}}" : "",
                 outpost == Outpost.CLUSTER_NODE ? 4 : 3, resource));
     }

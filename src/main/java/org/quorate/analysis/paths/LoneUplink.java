@@ -1,7 +1,9 @@
-package org.quorate.analysis;
+package org.quorate.analysis.paths;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Part;
 import org.quorate.model.Switch;
 import org.quorate.model.SwitchPairs;
 import org.quorate.model.Topology;

@@ -1,4 +1,4 @@
-package org.quorate.analysis;
+package org.quorate.analysis.paths;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,7 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
 import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.NetworkPath;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.PathAssumption;
 import org.quorate.model.ElementId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
@@ -42,7 +52,7 @@ public final class MissingSiteLinks {
         }
 
         private static boolean anyOpen(List<NetworkPath> paths, Outage outage) {
-            return paths.stream().anyMatch(path -> path.isOpen(outage::forwards));
+            return paths.stream().anyMatch(path -> path.survives(outage));
         }
     }
 
@@ -59,8 +69,7 @@ public final class MissingSiteLinks {
         cables = SiteCables.of(topology);
         List<ElementId> located = topology.all(Switch.class).flatMap(device -> PlaceTree.of(topology).site(device).stream()).toList();
         withSwitches = topology.all(Site.class).filter(site -> located.contains(site.id())).toList();
-        SiteGraph links = new SiteGraph(topology);
-        if (withSwitches.stream().skip(1).anyMatch(site -> links.between(withSwitches.getFirst().id(), site.id(), List.of()).isEmpty())) {
+        if (!withSwitches.stream().allMatch(this::isLinkedToOthers)) {
             addCluster();
             Map<Node, Set<Need>> byNode = new HashMap<>();
             topology.all(Primitive.class).forEach(resource -> addResource(resource, byNode));
@@ -69,6 +78,11 @@ public final class MissingSiteLinks {
 
     public static MissingSiteLinks of(Facts facts) {
         return facts.keep(MissingSiteLinks.class, () -> new MissingSiteLinks(facts));
+    }
+
+    private boolean isLinkedToOthers(Site site) {
+        return withSwitches.stream().filter(other -> !other.equals(site))
+                .noneMatch(other -> facts.links().between(Optional.of(site.id()), Optional.of(other.id())).isEmpty());
     }
 
     public List<Pair> all() {
