@@ -60,7 +60,7 @@ class RoleLawTest {
 
     @Test
     void someDesigns() throws Exception {
-        assertLaw(102, 1);
+        assertLaw(122, 1);
     }
 
     @Test
@@ -122,12 +122,13 @@ class RoleLawTest {
         Draft after = new Draft(saved, Room.facts(saved));
         expect(changed.equals(design) || machines.stream().allMatch(machine -> after.role(machine) == role), "wrong role", "");
         boolean keepsNodes = before.facts().nodes().all().stream().allMatch(node -> after.facts().nodes().find(node.name()).isPresent());
+        List<String> converted = machines.stream().filter(each -> before.role(each) != role).map(Machine::name).toList();
         Resources resources = before.facts().resources();
         for (Resource service : resources.topLevel().filter(each -> before.placedWith(each).isPresent()).toList()) {
             Optional<Resource> now = after.facts().resources().find(service.name());
             if (resources.primitives(service).allMatch(each -> each.machine().isEmpty())) {
                 expect(now.isPresent(), "deleted", service.name());
-                now.filter(_ -> keepsNodes).ifPresent(kept -> compare(before, after, kept, names));
+                now.filter(_ -> keepsNodes).ifPresent(kept -> compare(before, after, kept, converted));
             }
         }
         Set<String> known = errors(design).stream().map(Finding::rule).collect(Collectors.toCollection(HashSet::new));
