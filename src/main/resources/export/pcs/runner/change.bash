@@ -53,6 +53,7 @@ push_change() {
     if has_function join && ! has_joining_rule before.xml; then
         stop 'Not pushed: run join first, then build again.'
     fi
+    require_finished_before push
     require_same_plan
     read_status state-before.xml
     find_leaving

@@ -142,9 +142,10 @@ def starts(state_file, resource, tasks=("start",)):
     }
 
 
-def fencing_lines(state_file, earlier_file):
-    """A plan announces one fencing of a node. A second one has another cause.
+def fencing(state_file, earlier_file):
+    """Returns the nodes that were fenced as planned, and the lines that report all fencing.
 
+    A plan announces one fencing of a node. A second one has another cause.
     Pacemaker fences a guest node by restarting its VM, and keeps no fencing history of that.
     """
     events = new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed")
@@ -160,12 +161,19 @@ def fencing_lines(state_file, earlier_file):
             fenced.append(name)
     planned = {name for name in announced("fence") if fenced.count(name) == 1}
     lines = {f"  ! node {name} was fenced during this run ({how})" for name, how in attempts if name not in planned}
-    return lines | {f"  = node {name} was fenced{AS_PLANNED}" for name in planned}
+    return planned, lines | {f"  = node {name} was fenced{AS_PLANNED}" for name in planned}
 
 
 def show_fencing(state_file, earlier_file):
-    for line in sorted(fencing_lines(state_file, earlier_file)):
+    for line in sorted(fencing(state_file, earlier_file)[1]):
         print(line)
+
+
+def waits_to_reconnect(resource, state):
+    """With reconnect_interval, a lost connection stays failed until Pacemaker tries to start it again."""
+    is_connection = resource.get("resource_agent", "").endswith(":pacemaker:remote")
+    has_tried = any(each.get("op_key") == resource.get("id") + "_start_0" for each in state.iter("failure"))
+    return is_connection and resource.get("active") != "true" and not has_tried
 
 
 def require_running(state_file, earlier_file, only_fencing=False):
@@ -178,12 +186,16 @@ def require_running(state_file, earlier_file, only_fencing=False):
     for failure in state.iter("failure"):
         earlier.discard(("resource", failure.get("op_key", "").rsplit("_", 2)[0]))
     lines = {describe_outage(outage, reason, earlier) for outage, reason in outages(state_file).items()}
-    for resource in state.findall("resources//resource[@failed='true']"):
-        lines.add(f"  ! resource {resource.get('id')} has failed")
     # A failure from which Pacemaker has recovered is shown, and does not fail the run.
     failures = new_failures(state_file, earlier_file)
-    fenced = fencing_lines(state_file, earlier_file)
+    fenced_as_planned, fenced = fencing(state_file, earlier_file)
     lines |= fenced
+    for resource in state.findall("resources//resource[@failed='true']"):
+        name = resource.get("id")
+        if name in fenced_as_planned and waits_to_reconnect(resource, state):
+            lines.add(f"  = resource {name} waits for its reconnect_interval; check afterwards that the node is online")
+        else:
+            lines.add(f"  ! resource {name} has failed")
     report = sorted(lines | {"  ! %s failed on %s during this run: %s" % event[:3] for event in failures})
     if not any(line.startswith("  !") for line in lines):
         print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")

@@ -67,11 +67,14 @@ require_new_nodes_answer() {
     done <"$RECORD.nodes"
 }
 
-require_finished_functions() {
+# require_finished_before FUNCTION: the functions that precede it must have changed the cluster.
+require_finished_before() {
     local name
     for name in "${FUNCTIONS[@]}"; do
-        if contains "$name" build verify back || grep -qsxF "$name" "$RECORD.done"; then continue; fi
-        stop "This script's $name has not finished in this folder. Run it, or run verify where it ran."
+        if [[ $name == "$1" ]]; then return; fi
+        if [[ $name == build ]] || grep -qsxF "$name" "$RECORD.done"; then continue; fi
+        stop "This script's $name has not finished in this folder. Run it, or run $1 where it ran. \
+If you made its changes in another way, $TO_FINISH."
     done
 }
 
@@ -97,7 +100,7 @@ verify_change() {
     fi
     require_new_nodes_answer
     (report_status "$RECORD.xml") || status=1
-    require_finished_functions
+    require_finished_before verify
     require_enabled_again
     must helper finished before.xml state.xml "$RECORD.restarts" "${REMOVED_NODES[@]}"
     for name in "${REMOVED_NODES[@]}"; do must is_forgotten "$name"; done

@@ -131,6 +131,27 @@ class ChangeVerificationTest {
     }
 
     @Test
+    void verifyAcceptsTheReconnectIntervalAfterAPlannedFencingButNoFailedStart() throws IOException {
+        Designs before = withRemote("127.0.0.2").param("far", "reconnect_interval", "300s");
+        ClusterOnAFile cluster = changing(before, withRemote("127.0.0.2").param("far", "reconnect_interval", "300s").property("batch-limit", "5"));
+        String inject = "crm_simulate -x live.xml --op-inject=%s@node1=1 --save-input live.xml; ";
+        run(cluster, 1, "started; settle; " + inject.formatted("far_monitor_30000") + "export FENCED=far; " + BUILD_AND_PUSH);
+
+        assertThat(run(cluster, 0, "FENCED=far " + VERIFY).output()).contains("= resource far waits for its reconnect_interval");
+        assertThat(run(cluster, 1, "FROZEN=yes " + VERIFY).error()).contains("! resource far has failed");
+        run(cluster, 1, inject.formatted("far_start_0") + "FROZEN=yes FENCED=far " + VERIFY);
+    }
+
+    @Test
+    void pushRefusesWhileAnEarlierFunctionIsSkipped() throws IOException {
+        ClusterOnAFile cluster = changing(Designs.cluster().named("lab").nodes(3).links(1).property("batch-limit", "5"),
+                Designs.cluster().named("lab").nodes(2).links(1));
+
+        assertThat(run(cluster, 1, PUSH).error()).contains("corosync has not finished");
+        assertThat(cluster.cib()).contains("batch-limit");
+    }
+
+    @Test
     void aPlanAnnouncesOnlyOneFencingOfANode() throws IOException {
         RunnerFiles.copyPythonTo(folder);
         String event = "<fence_event target='far' action='reboot' status='%s' completed='%d'/>";
