@@ -133,7 +133,8 @@ class ChangeVerificationTest {
     @Test
     void verifyAcceptsTheReconnectIntervalAfterAPlannedFencingButNoFailedStart() throws IOException {
         Designs before = withRemote("127.0.0.2").param("far", "reconnect_interval", "300s");
-        ClusterOnAFile cluster = changing(before, withRemote("127.0.0.2").param("far", "reconnect_interval", "300s").property("batch-limit", "5"));
+        ClusterOnAFile cluster = changing(before, withRemote("127.0.0.2").param("far", "reconnect_interval", "300s").property("batch-limit",
+                "5"));
         String inject = "crm_simulate -x live.xml --op-inject=%s@node1=1 --save-input live.xml; ";
         run(cluster, 1, "started; settle; " + inject.formatted("far_monitor_30000") + "export FENCED=far; " + BUILD_AND_PUSH);
 
