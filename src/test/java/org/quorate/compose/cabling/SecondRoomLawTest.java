@@ -139,27 +139,30 @@ class SecondRoomLawTest {
             Stream.of("a", "b").forEach(side -> pdus.add(
                     "{name: %s%s, rack: %1$s, feed: %s%2$s}".formatted(rack, side, rack.equals("w1") ? "w" : "e")));
         }
-        Design bare = DesignText.parse("design.yaml",
-                """
-                          quorate: 7
-                          goals: [{services: [app], survive: [host, network, rack, site]}]
-                          topology:
-                            sites: [{name: east}, {name: west}, {name: north}]
-                            racks: [{name: r1..r3, site: east}, {name: w1, site: west}]
-                            feeds: [{name: ea, site: east, letter: A}, {name: eb, site: east, letter: B}, {name: wa, site: west, letter: A},
-                              {name: wb, site: west, letter: B}]
-                            pdus: %s
-                            storage: [{name: san, place: r%d, protocol: %s, supplies: [{source: ea}, {source: eb}]}]
-                            hosts:
-                              - {name: node1..node3, place: 'r{n}', controller: {address: '10.9.0.{n}'},
-                        supplies: [{source: 'r{n}a'}, {source: 'r{n}b'}]}
-                          cluster:
-                            name: law
-                            nodes: [{node: node1..node3}]
-                            fencing: {by: [controller], secret: bmc-password}
-                            resources: [{primitive: app, agent: 'systemd:app', operations: [{name: monitor, interval: 30s}]}]
-                          """
-                        .formatted(pdus, random.nextInt(1, 4), pick(random, "FC", "iSCSI"))).design();
+        Design bare = DesignText.parse("design.yaml", """
+                quorate: 7
+                goals: [{services: [app], survive: [host, network, rack, site]}]
+                topology:
+                  sites: [{name: east}, {name: west}, {name: north}]
+                  racks: [{name: r1..r3, site: east}, {name: w1, site: west}]
+                  feeds:
+                    - {name: ea, site: east, letter: A}
+                    - {name: eb, site: east, letter: B}
+                    - {name: wa, site: west, letter: A}
+                    - {name: wb, site: west, letter: B}
+                  pdus: %s
+                  storage: [{name: san, place: r%d, protocol: %s, supplies: [{source: ea}, {source: eb}]}]
+                  hosts:
+                    - name: node1..node3
+                      place: 'r{n}'
+                      controller: {address: '10.9.0.{n}'}
+                      supplies: [{source: 'r{n}a'}, {source: 'r{n}b'}]
+                cluster:
+                  name: law
+                  nodes: [{node: node1..node3}]
+                  fencing: {by: [controller], secret: bmc-password}
+                  resources: [{primitive: app, agent: 'systemd:app', operations: [{name: monitor, interval: 30s}]}]
+                """.formatted(pdus, random.nextInt(1, 4), pick(random, "FC", "iSCSI"))).design();
         CablingSetup setup = new CablingSetup(bare, Room.facts(bare), Stream.of("r1", "r2", "r3").map(Room::id).toList());
         CablePattern usual = CablePattern.GENERAL.get(random.nextInt(CablePattern.GENERAL.size()));
         Design cabled = setup.result(setup.proposal().stream().map(row -> {

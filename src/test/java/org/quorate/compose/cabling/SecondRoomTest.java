@@ -118,8 +118,11 @@ class SecondRoomTest {
 
     @Test
     void anExistingLinkOrCableIsUsed() throws Exception {
-        Design linked = room("  networks:\n", "  siteLinks: [{name: fibre, from: west, to: east, networks: [other]}]\n  networks:\n"
-                + "    - {name: other, purpose: service}\n");
+        Design linked = room("  networks:\n", """
+                  siteLinks: [{name: fibre, from: west, to: east, networks: [other]}]
+                  networks:
+                    - {name: other, purpose: service}
+                """);
         Design cabled = room("  hosts:", "    - {name: sw9, place: west, networks: [lan], uplinks: [sw1]}\n  hosts:");
 
         assertThat(offer(linked).edit().apply(moved(linked)).topology().all(SiteLink.class)).singleElement()
