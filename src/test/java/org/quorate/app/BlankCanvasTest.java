@@ -185,7 +185,7 @@ class BlankCanvasTest {
         window.fire("#palette-managed-vm");
         MenuButton role = window.lookup("#field-role").query();
         assertThat(role.getText()).isEqualTo("Managed VM");
-        Frames.after(role.getItems().get(MachineRole.GUEST.ordinal())::fire);
+        Frames.after(role.getItems().filtered(item -> item.getText().equals("Guest node")).getFirst()::fire);
         window.settle();
         picture("role");
 

@@ -10,7 +10,6 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.quorate.analysis.MachineRole;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -42,7 +41,7 @@ class ChangeOfMindTest {
         window.select(ElementId.of("guest1"));
         window.settle();
         MenuButton role = window.lookup("#field-role").query();
-        Frames.after(role.getItems().get(MachineRole.OPAQUE.ordinal())::fire);
+        Frames.after(role.getItems().filtered(item -> item.getText().equals("Managed VM")).getFirst()::fire);
     }
 
     @Test
@@ -93,7 +92,7 @@ class ChangeOfMindTest {
         MenuButton role = window.lookup("#field-role").query();
         assertThat(window.lookup(".inspector-body").queryAllAs(Region.class)).as("hidden boxes that take clicks")
                 .noneMatch(box -> !box.isManaged() && box.contains(1, 1));
-        Frames.after(role.getItems().get(MachineRole.GUEST.ordinal())::fire);
+        Frames.after(role.getItems().filtered(item -> item.getText().equals("Guest node")).getFirst()::fire);
 
         assertThat(window.session().steps()).containsExactly("Convert play1 and play2 to guest nodes");
         assertThat(window.labels("#role-result")).singleElement().asString().contains("play1 and play2 are now guest nodes",

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.Locations;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
@@ -55,7 +54,7 @@ class RoleLawTest {
     private static final Checker CHECKER = new Checker(Rules.standard());
 
     private final Map<String, List<String>> faults = new TreeMap<>();
-    private final Map<Design, List<Finding>> errors = new IdentityHashMap<>();
+    private final IdentityHashMap<Design, List<Finding>> errors = new IdentityHashMap<>();
     private String step = "";
 
     @Test
