@@ -88,7 +88,7 @@ public enum Form {
     /// Whether a text builds a cluster: commands and variables do, and what a tool has printed of one does not.
     public static boolean builds(String text) {
         Form form = of(text);
-        return form == PCS_COMMANDS || form == HA_CLUSTER || form == CRMSH && CrmConfiguration.hasCommands(text);
+        return form == PCS_COMMANDS || form == HA_CLUSTER || form == CRMSH && CrmConfiguration.mayBeWrittenByHand(text);
     }
 
     private static boolean isBlank(char c) {

@@ -31,6 +31,17 @@ public final class CrmConfiguration {
         return ShellLines.hasClusterChanges(text) || isCommandFile(Statement.split(text, 1));
     }
 
+    /// Whether it may be written by hand. crmsh prints nodes and properties for every cluster, and nobody writes half an object.
+    public static boolean mayBeWrittenByHand(String text) {
+        List<Statement> statements = Statement.ofListing(text);
+        boolean isPrinted = statements.stream().map(Statement::keyword).toList().containsAll(List.of("node", "property"));
+        return hasCommands(text) || !(isPrinted || isCutOff(statements));
+    }
+
+    private static boolean isCutOff(List<Statement> statements) {
+        return !statements.isEmpty() && statements.getLast().isCutOff();
+    }
+
     private static boolean isCommandFile(List<Statement> statements) {
         return statements.stream().map(Statement::keyword).distinct().anyMatch(keyword -> !Loading.isDefinition(keyword)
                 && (CrmCommandTable.has(CrmCommandTable.ROOT, keyword) || CrmCommandTable.has(CrmCommandTable.CONFIGURE, keyword)));
@@ -40,7 +51,7 @@ public final class CrmConfiguration {
         CibDraft draft = new CibDraft();
         CrmObjects objects = run(text, new Shadows(), draft);
         List<Statement> statements = Statement.ofListing(text);
-        boolean isCutOff = !statements.isEmpty() && statements.getLast().isCutOff();
+        boolean isCutOff = isCutOff(statements);
         // Every cluster has nodes, which crmsh prints first, and properties, which it prints after the resources and constraints.
         // A file that was written by hand can do without properties if it has a fence device.
         boolean endsEarly = objects.in("crm_config").isEmpty() && !hasFenceDevice(objects);

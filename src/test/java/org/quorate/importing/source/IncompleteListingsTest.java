@@ -102,8 +102,8 @@ class IncompleteListingsTest {
     void aCrmListingWithoutNodesOrPropertiesIsAnExcerpt(String cut) {
         Answer answer = Answer.typing(CRM.replaceAll(cut, ""), "check", "-");
 
-        assertThat(answer.code()).isZero();
-        assertThat(answer.out()).containsSubsequence("If the input shows the whole cluster", "FEN-02");
+        assertThat(answer.code()).as("a file that names its nodes fails without fencing").isEqualTo(cut.contains("node") ? 0 : 1);
+        assertThat(answer.out()).containsSubsequence("--assume rest=none", "FEN-02");
     }
 
     @ParameterizedTest
