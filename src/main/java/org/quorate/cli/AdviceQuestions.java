@@ -39,7 +39,6 @@ import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.MissingFact;
-import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
 /// Offers the advisor's proposals in `quorate fix`: first the plan for the goals, and later the advice for findings about failures.

@@ -1,6 +1,5 @@
 package org.quorate.layout;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

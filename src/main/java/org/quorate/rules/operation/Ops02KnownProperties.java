@@ -103,8 +103,9 @@ final class Ops02KnownProperties extends BuiltInRule {
         }
         boolean isSet = NvSet.names(facts.topology().cluster().properties(), equivalent);
         if (!isSet && equivalent.equals("stonith-enabled") && CibBoolean.isFalse(value)) {
-            return problem.because("Fencing is enabled, and the other name would disable it.").choice(removal(pair))
-                    .choice(renaming(pair, equivalent, value));
+            Edit disabling = renaming(pair, equivalent, value);
+            return problem.because("Fencing is enabled, and the other name would disable it.").choice(removal(pair)).choice(disabling)
+                    .meant(disabling);
         }
         return (isSet ? problem : renamed(problem, pair, equivalent).orElse(problem)).fix(removal(pair));
     }
