@@ -44,6 +44,12 @@ class DirectCableCommandsTest {
     }
 
     @Test
+    void anAddressInNoNetworkOfTheDesignIsAnAssumption() throws IOException {
+        assertThat(Answer.to("simulate", design("10.0.1.100", "192.0.2.50"), "--fail", "two").out())
+                .contains("The design shows no interface in the subnet of 192.0.2.50 for one");
+    }
+
+    @Test
     void aGoalMustSurviveTheCable() throws IOException {
         String check = Answer.to("check", design("topology:", "goals: [{survive: [network], within: 20}]\ntopology:")).out();
 

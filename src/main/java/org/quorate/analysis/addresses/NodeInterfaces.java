@@ -22,6 +22,7 @@ import org.quorate.analysis.addresses.Presence.Reason;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Network;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 
@@ -208,7 +209,13 @@ public final class NodeInterfaces {
     }
 
     private Presence ofPorts(IpAddress address, Node node) {
-        return facts.endpoints().network(address.toString()).map(network -> ofPorts(network, node)).orElse(Presence.UNDESCRIBED);
+        Optional<ElementId> network = facts.endpoints().network(address.toString());
+        if (network.isPresent()) {
+            return ofPorts(network.get(), node);
+        }
+        boolean showsSubnets = !facts.endpoints().of(node).attachments().isEmpty()
+                && facts.topology().all(Network.class).allMatch(each -> each.subnet().isPresent());
+        return showsSubnets ? new Presence(Reason.NOT_STATED, "interface in the subnet of " + address) : Presence.UNDESCRIBED;
     }
 
     /// If no node has a port on the network, the design does not describe its cabling.
