@@ -38,7 +38,7 @@ import org.quorate.simulate.schedule.StoppedByFailure;
 /// removes are stopped first, then the new configuration is pushed in its [AttributeStages].
 ///
 /// Source: held against crm_simulate
-final class ResourceMoves {
+public final class ResourceMoves {
 
     private final Facts before;
     private final Facts after;
@@ -48,6 +48,14 @@ final class ResourceMoves {
         this.before = before;
         this.after = after;
         definitions = new ChangedDefinitions(before, after);
+    }
+
+    /// Returns the last node of each resource that moves.
+    public static Map<String, String> destinations(Facts before, Facts after) {
+        Map<String, String> destinations = new HashMap<>();
+        new ResourceMoves(before, after).all().stream().filter(move -> move.kind() == Kind.MOVE || move.kind() == Kind.MIGRATE)
+                .forEach(move -> destinations.put(move.resource(), move.to().getFirst()));
+        return destinations;
     }
 
     /// Where a resource runs.
@@ -99,19 +107,19 @@ final class ResourceMoves {
     private Optional<ClusterState> draining(ClusterState state) {
         Map<String, UnaryOperator<NodeState>> leaving = new HashMap<>();
         for (Node node : before.nodes().clusterNodes()) {
-            if (after.nodes().find(node.name()).isEmpty()) {
+            if (after.nodes().find(node.name()).filter(Node::isClusterNode).isEmpty()) {
                 leaving.put(node.name(), present -> present.resting(true, false));
             }
         }
         return leaving.isEmpty() ? Optional.empty() : Optional.of(state.with(leaving));
     }
 
-    /// New cluster nodes join before the push.
+    /// New cluster nodes join before the push. One that becomes a remote or guest node loses its state.
     private Map<String, UnaryOperator<NodeState>> joinedNodes() {
         ClusterState fresh = ClusterState.fresh(FreshStart.unblocked(after).problem());
         Map<String, UnaryOperator<NodeState>> joined = new HashMap<>();
-        for (Node node : after.nodes().clusterNodes()) {
-            if (before.nodes().find(node.name()).isEmpty()) {
+        for (Node node : after.nodes().all()) {
+            if (node.isClusterNode() != before.nodes().find(node.name()).filter(Node::isClusterNode).isPresent()) {
                 joined.put(node.name(), _ -> fresh.node(node.name()));
             }
         }

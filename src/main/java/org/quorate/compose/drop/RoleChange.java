@@ -98,6 +98,11 @@ public final class RoleChange {
             draft = change.draft;
             assumed.addAll(change.assumed);
         }
+        for (Machine machine : changing) {
+            if (wanted.isManaged() && machine instanceof Host host) {
+                draft = NearestHost.preferred(draft, host);
+            }
+        }
         Design result = draft.design();
         String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(names(changing))
                 : "Convert %s to %s".formatted(names(changing), Count.form(changing.size(), wanted.term(), wanted.term() + "s"));

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.compose.Draft;
+import org.quorate.compose.services.Location;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -32,6 +33,8 @@ import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
 import org.quorate.model.Tag;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.trial.PlacementTrials;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -52,7 +55,9 @@ final class Effects {
         before = transition.before();
         after = transition.after();
         this.subjects = subjects;
+        addNewVms();
         addPlaces();
+        transition.kindChanges().forEach(change -> addRaisedScores(change.now()));
         add(names(changed(LocationConstraint.class, (old, now) -> !old.rules().equals(now.rules()))), "has an adapted rule",
                 "have adapted rules");
         addDeleted();
@@ -76,15 +81,20 @@ final class Effects {
     private void addPlaces() {
         Map<String, List<String>> moved = new LinkedHashMap<>();
         Map<String, List<String>> staying = new LinkedHashMap<>();
+        Map<String, List<String>> later = new LinkedHashMap<>();
         List<String> rebalanced = new ArrayList<>();
         List<String> stopped = new ArrayList<>();
         for (Resource service : transition.services().stream().filter(Transition::isSingle).toList()) {
             Optional<Node> old = Transition.place(before, transition.earlier(service).orElseThrow());
             Optional<Node> now = Transition.place(after, service);
-            if (now.isPresent() && !old.flatMap(transition::successor).equals(now)) {
+            Optional<Node> destination = transition.destination(service);
+            if (destination.isPresent()) {
+                moved.computeIfAbsent(destination.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
+            } else if (now.isPresent() && !old.flatMap(transition::successor).equals(now)) {
                 boolean wasClusterNode = before.facts().nodes().find(now.get().name()).filter(Node::isClusterNode).isPresent();
                 if (transition.displaces(service) || !now.get().isClusterNode() || !wasClusterNode) {
-                    moved.computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
+                    boolean staysForNow = old.isPresent() && !transition.kindChanges().isEmpty();
+                    (staysForNow ? later : moved).computeIfAbsent(now.get().name(), _ -> new ArrayList<>()).add(transition.name(service));
                 } else {
                     rebalanced.add(transition.name(service));
                 }
@@ -101,9 +111,35 @@ final class Effects {
         } else {
             moved.forEach((node, names) -> add(names, "moves to " + node, "move to " + node));
         }
+        later.forEach((node, names) -> add(names, "moves to " + node + " when the cluster restarts",
+                "move to " + node + " when the cluster restarts"));
         add(rebalanced, "starts on another cluster node for balance", "start on other cluster nodes for balance");
         staying.forEach((node, names) -> add(names, "stays on " + node, "stay on " + node));
         add(stopped, "can no longer run", "can no longer run");
+    }
+
+    private void addNewVms() {
+        Map<String, List<String>> byHost = new LinkedHashMap<>();
+        after.facts().resources().topLevel().filter(each -> transition.earlier(each).isEmpty() && transition.vm(each).isPresent())
+                .forEach(vm -> Transition.place(after, vm)
+                        .ifPresent(host -> byHost.computeIfAbsent(host.name(), _ -> new ArrayList<>()).add(transition.name(vm))));
+        byHost.forEach((host, names) -> add(names, "runs on " + host, "run on " + host));
+    }
+
+    private void addRaisedScores(Node node) {
+        for (Resource service : transition.services()) {
+            for (LocationConstraint now : new Location(after, service.name(), after.fresh()).onNode(node.name()).toList()) {
+                Optional<LocationConstraint> old = before.find(now.id(), LocationConstraint.class);
+                int score = Location.score(now);
+                if (score > old.map(Location::score).orElse(0)) {
+                    sentences.add(old.map(was -> "The score of %s rises from %d to %d".formatted(now.name(), Location.score(was), score))
+                            .orElse("The new constraint %s has score %d".formatted(now.name(), score)));
+                    if (PlacementTrials.of(Placement.startable(after.facts())).failsBack(service, node, false).orElse(true)) {
+                        sentences.add("%s fails back when %s returns, which is a second outage".formatted(service.name(), node.name()));
+                    }
+                }
+            }
+        }
     }
 
     /// A host and its node have one name, and are one object for the user.

@@ -15,8 +15,8 @@ public final class Impact {
 
     /// An answer can raise a later question: a deleted VM leaves its services behind.
     private static final List<Function<Transition, Optional<Question>>> QUESTIONS =
-            List.of(OrphanedVms::question, EvictedServices::byRules, StrandedServices::question, EvictedServices::byBalance,
-                    StrayServices::question, LoosePorts::question);
+            List.of(OrphanedVms::question, EvictedServices::question, StrandedServices::question, StrayServices::question,
+                    LoosePorts::question);
 
     private final Transition transition;
     private final Edit edit;
@@ -39,8 +39,13 @@ public final class Impact {
 
     /// @param subjects the objects that the user deletes or changes
     public static Impact of(Design design, Facts facts, Edit edit, Collection<ElementId> subjects) {
+        return of(design, facts, edit, subjects, Changeover.NONE);
+    }
+
+    /// The same for an edit that may change a role.
+    public static Impact of(Design design, Facts facts, Edit edit, Collection<ElementId> subjects, Changeover changeover) {
         Draft before = new Draft(design, facts.withoutStatus());
-        return new Impact(new Transition(before, before).then(edit), edit, List.copyOf(subjects), 0);
+        return new Impact(new Transition(before, before, changeover).then(edit), edit, List.copyOf(subjects), 0);
     }
 
     /// The next question; empty if no choice is left.
@@ -68,6 +73,7 @@ public final class Impact {
 
     /// The same for the design that the edit and its consequences have produced.
     public List<String> effects(Design result, Facts facts) {
-        return new Effects(new Transition(transition.before(), new Draft(result, facts.withoutStatus())), subjects).sentences();
+        Draft after = new Draft(result, facts.withoutStatus());
+        return new Effects(new Transition(transition.before(), after, transition.changeover()), subjects).sentences();
     }
 }

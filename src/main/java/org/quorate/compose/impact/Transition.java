@@ -1,6 +1,7 @@
 package org.quorate.compose.impact;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,13 +22,13 @@ import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A design before and after an edit.
-record Transition(Draft before, Draft after) {
+record Transition(Draft before, Draft after, Changeover changeover) {
 
     private static final int NAMED = 6;
 
     Transition then(Edit edit) {
         Design next = edit.apply(after.design());
-        return next == after.design() ? this : new Transition(before, after.next(next));
+        return next == after.design() ? this : new Transition(before, after.next(next), changeover);
     }
 
     /// Returns what a node has become; empty if it is no longer a node.
@@ -61,6 +62,20 @@ record Transition(Draft before, Draft after) {
         Facts facts = draft.facts();
         return facts.resources().primitives(resource).findFirst().filter(_ -> isSingle(facts.resources().outermost(resource)))
                 .flatMap(first -> Placement.onceFenced(facts).node(first.name())).flatMap(facts.nodes()::find);
+    }
+
+    /// Returns the node on which a service ends if the running cluster is changed; empty if it ends where it ran, or no role changes.
+    Optional<Node> destination(Resource service) {
+        if (!isSingle(service) || kindChanges().isEmpty()) {
+            return Optional.empty();
+        }
+        Facts facts = after.facts();
+        Destinations all = facts.keep(Destinations.class, List.of(before.facts(), changeover),
+                () -> new Destinations(changeover.destinations(Placement.startable(before.facts()), Placement.startable(facts))));
+        return facts.resources().primitives(service).findFirst().map(first -> all.nodes().get(first.name())).flatMap(facts.nodes()::find);
+    }
+
+    private record Destinations(Map<String, String> nodes) {
     }
 
     static boolean isSingle(Resource resource) {

@@ -174,6 +174,13 @@ public final class Location {
         return fresh(new OnNode(node, PREFERENCE), Optional.empty());
     }
 
+    /// Adds to the score of the preference for a node, or creates one with that score.
+    public LocationConstraint raised(String node, int gain) {
+        Optional<LocationConstraint> present = onNode(node).filter(each -> score(each) >= 0).max(Comparator.comparingInt(Location::score));
+        OnNode place = new OnNode(node, Score.of(Score.add(present.map(Location::score).orElse(0), gain)));
+        return present.map(old -> changed(old, place, old.discovery())).orElseGet(() -> fresh(place, Optional.empty()));
+    }
+
     /// A new constraint for one of the only nodes on which the resource may run.
     public LocationConstraint exclusive(String node) {
         return fresh(new OnNode(node, PREFERENCE), Optional.of(EXCLUSIVE));
@@ -240,7 +247,8 @@ public final class Location {
         return mine().filter(location -> location.place() instanceof OnNode on && on.node().equals(node));
     }
 
-    private static int score(LocationConstraint location) {
+    /// A constraint with rules counts as 0.
+    public static int score(LocationConstraint location) {
         return location.place() instanceof OnNode on ? on.score().orZero() : 0;
     }
 }

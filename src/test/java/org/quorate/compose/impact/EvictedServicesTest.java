@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,11 +18,15 @@ import org.quorate.compose.drop.Room;
 import org.quorate.compose.services.NodeGroup;
 import org.quorate.compose.services.ResourceSelection;
 import org.quorate.designfile.DesignText;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.ResourceMoves;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// Remote nodes become guest nodes, while a rule keeps their service on remote nodes.
 class EvictedServicesTest {
@@ -37,7 +42,7 @@ class EvictedServicesTest {
     private static Impact toGuests(Design design, String... names) {
         List<Machine> machines = Stream.of(names).map(name -> Room.get(design, Machine.class, name)).toList();
         Offer offer = RoleChange.of(design, Room.facts(design), machines, MachineRole.GUEST).choices().getFirst();
-        return Impact.of(design, Room.facts(design), offer.edit(), offer.shows());
+        return Impact.of(design, Room.facts(design), offer.edit(), offer.shows(), ResourceMoves::destinations);
     }
 
     @Test
@@ -66,6 +71,51 @@ class EvictedServicesTest {
 
         assertThat(output).contains("playout allocation score on play1: 100", "playout allocation score on play2: 0",
                 "playout allocation score on ctl1: -INFINITY").containsPattern("playout.*Started play1");
+    }
+
+    private static String laboratory() throws Exception {
+        return Files.readString(Path.of("src/test/resources/cases/meeting/laboratory.yaml"));
+    }
+
+    private static List<String> moves(Design before, Design after) {
+        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).moves().stream()
+                .map(move -> move.kind().word() + " " + move.resource() + " " + move.places()).toList();
+    }
+
+    @Test
+    void oneAnswerKeepsEachServiceOnItsMachineDuringTheChange() throws Exception {
+        Design design = read(laboratory());
+        Impact impact = toGuests(design, "wren", "finch");
+        Question question = impact.question().orElseThrow();
+        Design guests = impact.edit().apply(design);
+
+        assertThat(moves(design, guests)).contains("Restart labelprint finch", "Restart hl7feed wren");
+        assertThat(question.reason()).endsWith("hl7feed and labelprint would start on another node during the change, and stay there");
+        assertThat(question.answers()).allMatch(answer -> impact.with(answer).question().isEmpty());
+        assertThat(guests.topology().all(LocationConstraint.class).filter(each -> each.resources().contains("hl7feed"))).hasSize(2);
+        assertThat(impact.effects()).contains("labelprint stays on finch", "The score of labelprint-on-finch rises from 100 to 200",
+                "hl7feed fails back when wren returns, which is a second outage");
+    }
+
+    @Test
+    void withoutHigherScoresTheEffectsNameTheMovesOfDiff() throws Exception {
+        Design design = read(laboratory());
+        Impact impact = toGuests(design, "wren", "finch");
+        Impact adapted = impact.with(impact.question().orElseThrow().answers("Adapt rule only").getFirst());
+
+        assertThat(moves(design, adapted.edit().apply(design))).contains("Move labelprint finch -> pipit");
+        assertThat(adapted.effects()).anyMatch(sentence -> sentence.matches(".*labelprint moves? to pipit"));
+    }
+
+    @Test
+    void aConvertedHostRunsInItsRackOrElseInItsSite() throws Exception {
+        Design design = read(laboratory());
+        Impact impact = toGuests(design, "wren", "finch");
+        Design smallIbis = read(laboratory().replaceFirst("memory: 131072", "memory: 8192"));
+
+        assertThat(impact.effects()).contains("wren runs on ibis", "finch runs on heron");
+        assertThat(moves(design, impact.edit().apply(design))).contains("Start vm-wren ibis", "Start vm-finch heron");
+        assertThat(toGuests(smallIbis, "wren", "finch").effects()).contains("wren and finch run on heron");
     }
 
     @Test

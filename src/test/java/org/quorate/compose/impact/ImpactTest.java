@@ -18,6 +18,7 @@ import org.quorate.compose.drop.PaletteItem;
 import org.quorate.compose.drop.RoleChange;
 import org.quorate.compose.drop.Room;
 import org.quorate.designfile.DesignText;
+import org.quorate.diff.ResourceMoves;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -53,7 +54,7 @@ class ImpactTest {
 
     private static Impact converting(Design design, String name, MachineRole role) {
         Offer offer = RoleChange.of(design, Room.facts(design), List.of(Room.get(design, Machine.class, name)), role).choices().getFirst();
-        return Impact.of(design, Room.facts(design), offer.edit(), offer.shows());
+        return Impact.of(design, Room.facts(design), offer.edit(), offer.shows(), ResourceMoves::destinations);
     }
 
     private static List<String> verbs(Impact impact) {
@@ -181,7 +182,7 @@ class ImpactTest {
     void aNewClusterNodeNamesTheVmsThatItTakes() {
         Impact impact = converting(FixedDesigns.named("three-node-remotes-guests"), "remote1", MachineRole.MEMBER);
 
-        assertThat(impact.effects()).anyMatch(sentence -> sentence.matches("guest.* moves? to remote1"));
+        assertThat(impact.effects()).anyMatch(sentence -> sentence.matches("guest.* moves? to remote1 when the cluster restarts"));
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.quorate.compose.drop.Room;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.diff.ResourceMoves;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -115,7 +116,7 @@ class RoleLawTest {
         List<Machine> machines = names.stream().distinct().map(name -> Room.get(design, Machine.class, name)).toList();
         Design changed = design;
         for (Offer offer : RoleChange.of(design, before.facts(), machines, role).choices()) {
-            changed = Impact.of(design, before.facts(), offer.edit(), offer.shows()).edit().apply(design);
+            changed = Impact.of(design, before.facts(), offer.edit(), offer.shows(), ResourceMoves::destinations).edit().apply(design);
         }
         Design saved = DesignText.parse("saved.yaml", DesignText.print(changed, Comments.NONE)).design();
         Draft after = new Draft(saved, Room.facts(saved));
@@ -161,6 +162,11 @@ class RoleLawTest {
         }
         before.all(LocationConstraint.class).filter(each -> each.resources().contains(service.name()))
                 .forEach(each -> expect(after.topology().elements().contains(each.id()), "lost constraint", each.name()));
+        if (place.filter(changed::contains).flatMap(after.facts().nodes()::find).flatMap(node -> now.score(service, node))
+                .filter(score -> score < Score.LIMIT).isPresent()) {
+            Optional<Node> end = new Transition(before, after, ResourceMoves::destinations).destination(service);
+            expect(end.isEmpty(), "moved by the change", service.name() + " to " + end.map(Node::name));
+        }
         Optional<String> next = Transition.place(after, service).map(Node::name);
         if (place.isPresent() && !place.equals(next)) {
             Optional<Integer> own = place.flatMap(after.facts().nodes()::find).flatMap(node -> now.score(service, node));

@@ -21,6 +21,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.compose.impact.Impact;
 import org.quorate.compose.impact.Question;
+import org.quorate.diff.ResourceMoves;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
@@ -34,7 +35,7 @@ public record ImpactDialog(DesignSession session, Dialogs dialogs) {
     ///
     /// @param subjects the objects that the user deletes or changes
     public Optional<Impact> ask(Edit edit, Collection<ElementId> subjects) {
-        return ask(edit.label(), Impact.of(session.design(), session.facts(), edit, subjects));
+        return ask(edit.label(), Impact.of(session.design(), session.facts(), edit, subjects, ResourceMoves::destinations));
     }
 
     /// The same for an impact on the present design that is already known.
