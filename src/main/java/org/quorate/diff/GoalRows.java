@@ -74,7 +74,12 @@ record GoalRows(ResultComparison results, GoalMatrix before, GoalMatrix after) {
         }
         Map<List<?>, List<Pair>> byVerdict = groups.stream().flatMap(List::stream)
                 .collect(Collectors.groupingBy(Pair::verdicts, LinkedHashMap::new, Collectors.toList()));
-        return byVerdict.values().stream().map(group -> row(topic, "of " + services(group), group)).toList();
+        List<SummaryRow> rows = new ArrayList<>();
+        for (List<Pair> group : byVerdict.values()) {
+            String verdict = group.getFirst().any().verdict().map(each -> " (%s)".formatted(each.text())).orElse("");
+            rows.add(row(topic + (byVerdict.size() > 1 ? verdict : ""), "of %s: %s".formatted(services(group), kinds(group)), group));
+        }
+        return rows;
     }
 
     private List<SummaryRow> ofScenarios() {

@@ -52,6 +52,10 @@ final class Verdicts {
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
     private record Verdict(String topic, Severity severity, String text, int weight, List<ElementId> subjects) {
+
+        static Verdict of(Finding finding) {
+            return new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects());
+        }
     }
 
     private Verdicts(Design design, Facts facts, Checker checker, Scope scope, UnaryOperator<ElementId> successor) {
@@ -70,8 +74,7 @@ final class Verdicts {
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
             findings.putIfAbsent(key(finding), finding);
-            all.putIfAbsent(key(finding),
-                    new Verdict(finding.rule(), finding.severity(), finding.message(), 1, finding.subjects()));
+            all.putIfAbsent(key(finding), Verdict.of(finding));
         });
         found.muted().stream().map(CheckResult.Muted::finding).forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
@@ -181,7 +184,8 @@ final class Verdicts {
 
     private static Optional<Consequence> consequence(String key, Verdicts before, Verdicts after) {
         Verdict old = before.all.get(key);
-        Verdict now = after.all.get(key);
+        Finding finding = after.findings.get(key);
+        Verdict now = old == null && finding != null ? before.newPart(finding) : after.all.get(key);
         String node = before.unfenceable.getOrDefault(key, after.unfenceable.get(key));
         String otherwise = node == null ? "" : "can be fenced";
         if (node != null && (before.lacks(node) || after.lacks(node))
@@ -203,6 +207,24 @@ final class Verdicts {
         boolean isSkipped = now == null && after.check.ofRules().unjudged().stream()
                 .anyMatch(skip -> skip.rule().equals(said.topic()) && !before.check.ofRules().unjudged().contains(skip));
         return Optional.of(isSkipped ? consequence.unchecked(Consequence.OMITS_DATA) : consequence);
+    }
+
+    /// Returns what a finding of the other design adds to this one's. It can merge a known problem with a new one.
+    private Verdict newPart(Finding finding) {
+        List<Finding> added = finding.parts().stream().filter(part -> !reports(part)).toList();
+        if (added.isEmpty() || added.size() == finding.parts().size()) {
+            return Verdict.of(finding);
+        }
+        Severity severity = added.stream().map(Finding::severity).min(Comparator.naturalOrder()).orElseThrow();
+        return Verdict.of(added.size() == 1 ? added.getFirst() : finding.withSeverity(severity));
+    }
+
+    /// Whether a finding here is at least as severe, and covers the same objects.
+    private boolean reports(Finding part) {
+        return !part.subjects().isEmpty() && findings.values().stream()
+                .flatMap(known -> known.parts().isEmpty() ? Stream.of(known) : known.parts().stream())
+                .anyMatch(known -> known.rule().equals(part.rule()) && known.severity().compareTo(part.severity()) <= 0
+                        && successors(known.subjects()).containsAll(successors(part.subjects())));
     }
 
     /// Of a finding that is gone, the objects of which its rule still speaks.

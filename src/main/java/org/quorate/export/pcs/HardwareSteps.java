@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.export.change.Handover;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;
 import org.quorate.export.change.HardwareChange.Altered;
+import org.quorate.export.change.HardwareChange.Moved;
 import org.quorate.export.change.HardwareChange.Recabled;
 import org.quorate.export.change.HardwareChange.Removed;
 import org.quorate.export.change.HardwareChange.Repowered;
@@ -22,9 +25,14 @@ import org.quorate.export.pcs.HardwareTask.Outage;
 import org.quorate.export.pcs.HardwareTask.Stage;
 import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.ElementIds;
 import org.quorate.model.Host;
+import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Rack;
 import org.quorate.model.Term;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
@@ -36,6 +44,9 @@ public final class HardwareSteps {
     private final Facts after;
     private final HardwareMatch match;
     private final List<HardwareChange> changes;
+
+    /// Those of racks and PDUs.
+    private final List<HardwareChange> moves;
 
     /// One of the tasks that a change needs.
     private record Work(HardwareTask task, HardwareChange change) {
@@ -50,6 +61,9 @@ public final class HardwareSteps {
         this.after = after;
         this.match = match;
         changes = HardwareChanges.of(match);
+        moves = changes.stream().filter(change -> change instanceof Moved && (change.object() instanceof Rack || change
+                .object() instanceof Pdu))
+                .toList();
     }
 
     /// Returns the part of the manual steps that needs no knowledge of the script.
@@ -75,7 +89,7 @@ public final class HardwareSteps {
 
     /// The steps, in the order in which they are due at each moment.
     List<ManualStep> all() {
-        HardwareWording wording = new HardwareWording(before.topology(), after.topology(), changes);
+        HardwareWording wording = new HardwareWording(before.topology(), after.topology(), changes, Handover.among(changes, before, after));
         List<Work> works = new ArrayList<>();
         for (HardwareChange change : changes) {
             if (!isNewAddress(change)) {
@@ -83,16 +97,38 @@ public final class HardwareSteps {
             }
         }
         works.sort(Comparator.comparing(work -> work.task().stage()));
+        List<Work> carried = works.stream().filter(work -> carrier(work.change()).isPresent()).toList();
+        works.removeAll(carried);
         // What may be in place already is due with its first part, but after the new objects that it may need.
         Stage ofUnconfirmed = works.stream().filter(Work::isUnconfirmed).map(work -> work.task().stage()).findFirst()
                 .filter(stage -> stage.compareTo(Stage.SWITCH_SETTINGS) > 0).orElse(Stage.SWITCH_SETTINGS);
         works.sort(Comparator.comparing(work -> work.isUnconfirmed() ? ofUnconfirmed : work.task().stage()));
         List<ManualStep> steps = new ArrayList<>();
-        for (List<Work> alike : Groups.of(works, work -> work.isUnconfirmed() ? Unconfirmed.class : work.task())) {
-            steps.add(alike.getFirst().isUnconfirmed() ? unconfirmed(alike) : step(alike));
+        for (List<Work> alike : Groups.of(works, HardwareSteps::stepKey)) {
+            steps.add(alike.getFirst().isUnconfirmed() ? unconfirmed(alike) : step(alike, carried));
         }
         match.links().forEach(link -> steps.addAll(relinking(link)));
         return steps;
+    }
+
+    private static Object stepKey(Work work) {
+        return work.isUnconfirmed() ? Unconfirmed.class : List.of(work.task(), isOfRack(work));
+    }
+
+    private static boolean isOfRack(Work work) {
+        return work.change() instanceof Moved(Rack _, ElementId _);
+    }
+
+    /// Returns the move of a rack or PDU during which a cable, cord or feed changes.
+    private Optional<HardwareChange> carrier(HardwareChange change) {
+        List<ElementId> ends = switch (change) {
+            case Recabled _, Repowered _ -> List.of(change.object().id());
+            case Altered value when value.key().equals("feed") || value.key().equals("uplinks") -> Stream.concat(
+                    Stream.of(value.object().id()), ElementIds.within(List.of(value.old(), value.now()))).toList();
+            default -> List.of();
+        };
+        PlaceTree places = PlaceTree.of(before.topology());
+        return moves.stream().filter(move -> ends.stream().anyMatch(end -> places.isIn(end, move.object().id()))).findFirst();
     }
 
     /// A PDU device keeps its outlets until the push, whatever is plugged into them.
@@ -113,20 +149,38 @@ public final class HardwareSteps {
                 + " switches only the old outlets, and can report success while the host keeps running."));
     }
 
-    private ManualStep step(List<Work> alike) {
+    /// @param carried the work that belongs to the step of a move
+    private ManualStep step(List<Work> alike, List<Work> carried) {
         HardwareTask task = alike.getFirst().task();
-        List<Element> objects = alike.stream().map(work -> work.change().object()).distinct().toList();
+        List<Element> objects = objects(alike);
+        List<HardwareChange> covered = new ArrayList<>(alike.stream().map(Work::change).toList());
+        List<Work> parts = carried.stream().filter(work -> covered.contains(carrier(work.change()).orElseThrow())).toList();
+        parts.forEach(work -> covered.add(work.change()));
+        // Cables can join the racks, so they move together.
+        boolean isTogether = isOfRack(alike.getFirst());
+        StringBuilder text = new StringBuilder(action(alike));
+        text.append(objects.size() > 1 && task.outage() != Outage.NONE && !isTogether ? ", one at a time." : ".").append(task.detail());
+        if (task.outage() != Outage.NONE) {
+            List<Element> running = objects.stream().<Element>flatMap(object -> earlier(object).stream()).toList();
+            text.append(new SafeShutdown(before).around(running, task.outage() == Outage.POWERED_OFF, isTogether));
+        }
+        text.append(parts.isEmpty() ? "" : " During the move, while the power is off:");
+        Groups.of(parts, Work::task).forEach(part -> text.append(" %s.%s".formatted(action(part), part.getFirst().task().detail())));
+        return new ManualStep(task.stage().moment(), text.toString(), Optional.of(objects.getFirst().id()),
+                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered))), false);
+    }
+
+    private static List<Element> objects(List<Work> works) {
+        return works.stream().map(work -> work.change().object()).distinct().toList();
+    }
+
+    private static String action(List<Work> alike) {
+        HardwareTask task = alike.getFirst().task();
+        List<String> names = objects(alike).stream().map(Element::name).toList();
         boolean isOfWholeObjects = alike.getFirst().change().work() instanceof Added || alike.getFirst().change() instanceof Removed;
-        String start = isOfWholeObjects && objects.size() > 1 ? plural(task.start()) : task.start();
-        boolean needsEach = objects.size() > 1 && (task.stage() == Stage.SIZES || task.stage() == Stage.VOLUMES);
-        String action = "%s %s%s%s".formatted(start, needsEach ? "each of " : "", Ranges.all(objects.stream().map(Element::name).toList()),
-                task.end());
-        String pace = objects.size() > 1 && task.outage() != Outage.NONE ? ", one at a time." : ".";
-        List<Element> running = objects.stream().<Element>flatMap(object -> earlier(object).stream()).toList();
-        String procedure = task.outage() == Outage.NONE ? "" : new SafeShutdown(before).around(running, task.outage()
-                == Outage.POWERED_OFF);
-        return new ManualStep(task.stage().moment(), action + pace + task.detail() + procedure, Optional.of(objects.getFirst().id()),
-                Optional.of(new ManualStep.Hardware(action, alike.stream().map(Work::change).toList())), false);
+        String start = isOfWholeObjects && names.size() > 1 ? plural(task.start()) : task.start();
+        boolean needsEach = names.size() > 1 && (task.stage() == Stage.SIZES || task.stage() == Stage.VOLUMES);
+        return "%s %s%s%s".formatted(start, needsEach ? "each of " : "", Ranges.all(names), task.end());
     }
 
     private static String plural(String wordsWithNoun) {
@@ -139,7 +193,7 @@ public final class HardwareSteps {
     }
 
     private ManualStep unconfirmed(List<Work> works) {
-        List<ManualStep> parts = Groups.of(works, Work::task).stream().map(this::step).toList();
+        List<ManualStep> parts = Groups.of(works, Work::task).stream().map(alike -> step(alike, List.of())).toList();
         String text = parts.stream().map(ManualStep::text).collect(Collectors.joining(" ", "Unless already done: ", ""));
         String action = parts.getFirst().hardware().orElseThrow().action();
         return new ManualStep(Moment.BEFORE, text, parts.getFirst().element(),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.designfile.ElementEntries;
+import org.quorate.export.change.Handover;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;
 import org.quorate.export.change.HardwareChange.Altered;
@@ -57,6 +58,7 @@ final class HardwareWording {
     private static final String OUTLETS = " Use the outlets that the design specifies.";
     private static final String NEW_DISKS =
             " Enter their new paths in its definition on all hosts. Keep it stopped until the cluster has the new configuration.";
+    private static final String OFFLINE = " Keep it off the network, or on a temporary address, until the old machine is shut down.";
     private static final String ADDRESSES = " Configure the addresses that the design specifies.";
 
     private final Topology before;
@@ -67,9 +69,11 @@ final class HardwareWording {
     /// The cords that go to the same feed in the same way.
     private final Map<List<?>, List<Repowered>> cords;
     private final HardwareTask bond;
+    private final List<Handover> handovers;
 
     /// @param changes all of them, because some sentences cover several
-    HardwareWording(Topology before, Topology after, List<HardwareChange> changes) {
+    HardwareWording(Topology before, Topology after, List<HardwareChange> changes, List<Handover> handovers) {
+        this.handovers = handovers;
         this.before = before;
         this.after = after;
         this.changes = changes.stream().map(HardwareChange::work).toList();
@@ -99,14 +103,16 @@ final class HardwareWording {
     private HardwareTask addition(PhysicalElement object) {
         String start = "Add the " + noun(object, after);
         String place = in(PlaceTree.place(object));
+        String caution = handovers.stream().anyMatch(handover -> handover.heir().equals(object)) ? OFFLINE : "";
         return switch (object) {
             case Site _, Rack _ -> new HardwareTask(Stage.PLACES, start, place);
             case SiteLink link -> new HardwareTask(Stage.NETWORKS, start, " between " + names(List.of(link.from(), link.to())));
             case Network network -> new HardwareTask(Stage.NETWORKS, start, network.subnet().map(" (%s)"::formatted).orElse(""));
             case PowerFeed _ -> new HardwareTask(Stage.POWER_SOURCES, start, place);
             case Pdu pdu -> new HardwareTask(Stage.POWER_SOURCES, start, racksOfPeers(pdu) + connected(pdu));
-            case VirtualMachine vm -> new HardwareTask(Stage.EQUIPMENT, start, place).explained(definition(vm));
-            case Equipment equipment -> new HardwareTask(Stage.EQUIPMENT, start, place + powered(equipment) + cabled(equipment));
+            case VirtualMachine vm -> new HardwareTask(Stage.EQUIPMENT, start, place).explained(caution + definition(vm));
+            case Equipment equipment -> new HardwareTask(Stage.EQUIPMENT, start, place + powered(equipment) + cabled(equipment))
+                    .explained(caution);
         };
     }
 

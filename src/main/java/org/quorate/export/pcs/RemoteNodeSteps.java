@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
@@ -50,12 +51,14 @@ final class RemoteNodeSteps {
     private final List<Succession> continuing = new ArrayList<>();
     private final List<Daemon> retired;
     private final Lazy<List<OperatorSettings.Unmanaged>> unmanaged;
+    private final HandoverSteps handovers;
 
     RemoteNodeSteps(Topology earlier, Topology later) {
         before = Facts.of(earlier);
         Facts after = Facts.of(later);
         unmanaged = new Lazy<>(() -> OperatorSettings.unmanaged(later, earlier));
         counterparts = new Counterparts(before, after);
+        handovers = new HandoverSteps(before, after);
         Map<String, Daemon> unmatched = new LinkedHashMap<>();
         before.remotes().forEach(remote -> unmatched.put(remote.node().name(), Daemon.of(before, remote)));
         for (Remote remote : after.remotes()) {
@@ -75,6 +78,10 @@ final class RemoteNodeSteps {
     /// The steps, in the order in which they are due at each moment.
     List<ManualStep> all() {
         List<ManualStep> steps = new ArrayList<>();
+        List<String> handedOver = handovers.disabledResources();
+        before.remotes().stream().map(remote -> Daemon.of(before, remote)).filter(old -> handedOver.contains(old.resource()))
+                .forEach(old -> allowRestart(old, true).forEach(step -> steps.add(step.about(old.machine().element()))));
+        steps.addAll(handovers.all());
         added.forEach(daemon -> steps.add(start(daemon).about(daemon.machine().element())));
         for (Succession each : continuing) {
             List<ManualStep> own = new ArrayList<>(allowRestart(each.old(), each.now()));
@@ -85,20 +92,24 @@ final class RemoteNodeSteps {
             }
             own.forEach(step -> steps.add(step.about(each.now().machine().element())));
         }
-        retired.forEach(daemon -> steps.add(retire(daemon).about(daemon.machine().element())));
+        retired.stream().filter(daemon -> !handedOver.contains(daemon.resource()))
+                .forEach(daemon -> steps.add(retire(daemon).about(daemon.machine().element())));
         return steps;
     }
 
     /// The resources of the old design that the steps disable before the push.
     List<String> disabledResources() {
-        return continuing.stream().filter(each -> each.old().isEnabled() && !each.old().port().equals(each.now().port()))
-                .map(each -> each.old().resource()).toList();
+        Stream<String> withNewPort = continuing.stream()
+                .filter(each -> each.old().isEnabled() && !each.old().port().equals(each.now().port())).map(each -> each.old().resource());
+        return Stream.concat(withNewPort, handovers.disabledResources().stream()).distinct().toList();
     }
 
     /// Those of them that a step enables again after the push.
     List<String> pausedResources() {
-        return continuing.stream().filter(each -> !each.old().port().equals(each.now().port()) && isEnabledAgain(each.old(), each.now()))
-                .map(each -> each.now().resource()).toList();
+        Stream<String> withNewPort = continuing.stream()
+                .filter(each -> !each.old().port().equals(each.now().port()) && isEnabledAgain(each.old(), each.now()))
+                .map(each -> each.now().resource());
+        return Stream.concat(withNewPort, handovers.pausedResources().stream()).distinct().toList();
     }
 
     private static boolean isEnabledAgain(Daemon old, Daemon now) {
@@ -134,10 +145,13 @@ final class RemoteNodeSteps {
         if (!old.isEnabled() || (old.address().equals(daemon.address()) && old.port().equals(daemon.port()))) {
             return List.of();
         }
+        return allowRestart(old, old.isGuest() || !old.port().equals(daemon.port()));
+    }
+
+    private List<ManualStep> allowRestart(Daemon old, boolean stopsServices) {
         List<SettingOwner> owners = new ArrayList<>(List.of(SettingOwner.CLUSTER));
         before.resources().groupOf(old.resource()).ifPresent(group -> owners.add(new SettingOwner(Kind.RESOURCE, group.name())));
         owners.add(new SettingOwner(Kind.RESOURCE, old.resource()));
-        boolean stopsServices = old.isGuest() || !old.port().equals(daemon.port());
         if (stopsServices) {
             owners.add(new SettingOwner(Kind.NODE, old.node()));
         }
@@ -176,17 +190,24 @@ final class RemoteNodeSteps {
         steps.add(ManualStep.before(("On %s, set PCMK_remote_port=%s in /etc/sysconfig/pacemaker (Debian: /etc/default/pacemaker), "
                 + "and open that TCP port. Do not restart pacemaker_remote yet.").formatted(daemon.node(), daemon.port())));
         if (old.isEnabled()) {
-            steps.add(ManualStep.before("Stop the services on %s and disconnect it: pcs resource disable %s --wait".formatted(old.node(),
-                    ShellQuoting.word(old.resource()))));
+            steps.add(disabling(old.node(), old.resource()));
         }
         if (!old.isGuest()) {
             steps.add(ManualStep.before("On %s, restart pacemaker_remote.".formatted(daemon.node())));
         }
         if (isEnabledAgain(old, daemon)) {
-            steps.add(ManualStep.after(
-                    "Connect %s again: pcs resource enable %s --wait".formatted(daemon.node(), ShellQuoting.word(daemon.resource()))));
+            steps.add(enabling(daemon.node(), daemon.resource()));
         }
         return steps;
+    }
+
+    static ManualStep disabling(String node, String resource) {
+        return ManualStep.before(
+                "Stop the services on %s and disconnect it: pcs resource disable %s --wait".formatted(node, ShellQuoting.word(resource)));
+    }
+
+    static ManualStep enabling(String node, String resource) {
+        return ManualStep.after("Connect %s again: pcs resource enable %s --wait".formatted(node, ShellQuoting.word(resource)));
     }
 
     /// If the machines are unknown, a new daemon may be this one under another name and address.

@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -42,37 +43,56 @@ record SafeShutdown(Facts facts) {
         }
     }
 
-    /// Returns sentences, each with a leading space, for objects that are worked on one at a time.
+    /// Returns sentences, each with a leading space.
     ///
-    /// @param isPoweredOff false if they only lose a network connection
-    String around(List<Element> objects, boolean isPoweredOff) {
+    /// @param isPoweredOff false if the objects only lose a network connection
+    /// @param isTogether   false if they are worked on one at a time
+    String around(List<Element> objects, boolean isPoweredOff, boolean isTogether) {
         Map<Procedure, List<String>> stops = new EnumMap<>(Procedure.class);
         List<String> vms = new ArrayList<>();
-        List<String> others = new ArrayList<>();
+        List<Element> others = new ArrayList<>();
         for (Element object : objects) {
-            List<VirtualMachine> hosted = facts.topology().all(VirtualMachine.class)
-                    .filter(vm -> vm.host().equals(Optional.of(object.id())) && resource(vm.id()).isEmpty()).toList();
-            hosted.forEach(vm -> vms.add(vm.name()));
-            boolean isOfCluster = addStop(machine(object), stops);
-            for (VirtualMachine vm : hosted) {
-                isOfCluster |= addStop(vm.id(), stops);
-            }
-            if (!isOfCluster && !(object instanceof VirtualMachine)) {
-                others.add(object.name());
+            if (!addStops(object, stops, vms) && !(object instanceof VirtualMachine)) {
+                others.add(object);
             }
         }
+        List<PlannedOutage> outages = (isTogether ? Stream.of(others) : others.stream().map(List::of))
+                .map(down -> new PlannedOutage(facts, down.stream().map(Element::id).toList())).toList();
+        outages.forEach(outage -> outage.machines().forEach(machine -> addStops(machine, stops, vms)));
+        String names = others.isEmpty() ? "" : Ranges.all(others.stream().map(Element::name).toList());
+        boolean stopsAll = outages.stream().anyMatch(PlannedOutage::needsClusterStop);
+        if (stopsAll) {
+            stops.clear();
+        }
         StringBuilder text = new StringBuilder();
-        stops.forEach((procedure, names) -> text.append(objects.size() == 1 ? " Run " + procedure.commands(ShellQuoting.words(names))
-                : ofSeveral(procedure, names)));
+        stops.forEach((procedure, stopped) -> text.append(objects.size() == 1 || isTogether
+                ? " Run " + procedure.commands(ShellQuoting.words(stopped)) : ofSeveral(procedure, stopped)));
         if (isPoweredOff && !vms.isEmpty()) {
             text.append(" Shut down or migrate the %s %s before the work on the host.".formatted(Count.form(vms.size(), "VM", "VMs"),
                     Ranges.all(vms)));
         }
-        if (!others.isEmpty()) {
-            text.append(" Unless the cluster survives a failure of %s, run %s".formatted(Ranges.all(others),
-                    Procedure.CLUSTER_NODE.commands("--all")));
+        if (stopsAll) {
+            text.append(" The cluster needs %s, so run %s".formatted(names, Procedure.CLUSTER_NODE.commands("--all")));
+        } else if (!outages.stream().allMatch(PlannedOutage::isPredictable)) {
+            text.append(" Unless the cluster survives a failure of %s, run %s".formatted(names, Procedure.CLUSTER_NODE.commands("--all")));
         }
         return text.toString();
+    }
+
+    /// Returns whether the cluster uses the object, or a VM on it.
+    ///
+    /// @param vms gets the VMs on the object that the cluster does not manage
+    private boolean addStops(Element object, Map<Procedure, List<String>> stops, List<String> vms) {
+        boolean isOfCluster = addStop(machine(object), stops);
+        for (VirtualMachine vm : facts.topology().all(VirtualMachine.class).toList()) {
+            if (vm.host().equals(Optional.of(object.id())) && resource(vm.id()).isEmpty()) {
+                isOfCluster |= addStop(vm.id(), stops);
+                if (!vms.contains(vm.name())) {
+                    vms.add(vm.name());
+                }
+            }
+        }
+        return isOfCluster;
     }
 
     private static String ofSeveral(Procedure procedure, List<String> names) {
@@ -94,11 +114,12 @@ record SafeShutdown(Facts facts) {
         Procedure procedure = node.map(each -> each.isClusterNode() ? Procedure.CLUSTER_NODE : Procedure.REMOTE_NODE)
                 .orElse(Procedure.MANAGED_VM);
         name.filter(each -> procedure == Procedure.CLUSTER_NODE || RemoteNodeSteps.letsRun(facts, each))
+                .filter(each -> !stops.getOrDefault(procedure, List.of()).contains(each))
                 .ifPresent(each -> stops.computeIfAbsent(procedure, _ -> new ArrayList<>()).add(each));
         return name.isPresent();
     }
 
-    private Optional<Primitive> resource(ElementId vm) {
+    Optional<Primitive> resource(ElementId vm) {
         return facts.topology().all(Primitive.class).filter(each -> !each.isRemoteConnection() && each.machine().equals(Optional.of(vm)))
                 .findFirst();
     }

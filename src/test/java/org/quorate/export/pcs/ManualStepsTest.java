@@ -129,9 +129,11 @@ class ManualStepsTest {
 
     @Test
     void aHostThatIsReplacedIsNoRename() throws UnusableFileException {
-        assertThat(steps(DESIGN, DESIGN.replace(": birch", ": cedar").replace("place: rack-2", "place: rack-1"))).containsExactly(
-                BEFORE + "Add the host cedar in rack-1.", BEFORE + "Change the hardware of node n2: machine from birch to cedar.",
-                AFTER + "Remove the host birch.");
+        assertThat(steps(DESIGN, DESIGN.replace(": birch", ": cedar").replace("place: rack-2", "place: rack-1"))).zipSatisfy(
+                List.of(BEFORE + "Add the host cedar in rack-1.", BEFORE + "Change the hardware of node n2: machine from birch to cedar.",
+                        BEFORE + "Move the services off birch: pcs cluster stop n2", BEFORE + "Copy the current data of the host birch",
+                        AFTER + "Start n2 on its new machine", AFTER + "Remove the host birch."),
+                (step, start) -> assertThat(step).startsWith(start));
     }
 
     @Test
