@@ -14,6 +14,8 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.SettingProcedure;
+import org.quorate.export.pcs.HardwareSteps;
+import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.model.Design;
@@ -180,6 +182,12 @@ public final class Comparison {
     /// How many resources that interrupts. Fence devices do not count: they fence wherever they run.
     public long interrupted() {
         return Interruptions.among(moves(), before.topology()).stream().map(ResourceMove::resource).distinct().count();
+    }
+
+    /// Whether work in the machine room takes equipment down. What that interrupts is not among the moves.
+    public boolean needsHardwareOutage() {
+        return judged().stream().flatMap(both -> HardwareSteps.between(both.earlier(), both.later()).stream())
+                .flatMap(step -> step.hardware().stream()).anyMatch(ManualStep.Hardware::causesOutage);
     }
 
     /// Says which services the change script interrupts; empty if it interrupts none.

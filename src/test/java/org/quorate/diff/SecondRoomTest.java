@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
@@ -43,6 +44,14 @@ class SecondRoomTest {
                 "pcs resource disable finch --wait", "Shut down the host finch", "pcs resource disable wren --wait",
                 "data of the host wren to the VM wren", "Shut down the host wren, and keep it off",
                 "build, push", "Remove the hosts finch and wren").doesNotContain("pcs resource enable");
+    }
+
+    @Test
+    void aRackMoveIsNotSaidToInterruptNothing() {
+        String folder = "src/test/resources/cases/second-room/";
+
+        assertThat(Answer.to("diff", folder + "one-room.yaml", folder + "two-rooms.yaml").out())
+                .contains("The work on the hardware can interrupt services.");
     }
 
     @Test

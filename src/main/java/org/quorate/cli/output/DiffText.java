@@ -127,7 +127,9 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         long interrupted = comparison.interrupted();
         return comparison.hazards().stream().anyMatch(Hazard::isStop) ? "The whole cluster must be stopped."
                 : interrupted > 0 ? Count.of(interrupted, "resource is", "resources are") + " interrupted."
-                : addsErrors() ? "The new errors may stop services." : "Applying the change interrupts no service.";
+                : addsErrors() ? "The new errors may stop services."
+                : comparison.needsHardwareOutage() ? "The work on the hardware can interrupt services."
+                : "Applying the change interrupts no service.";
     }
 
     /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.

@@ -167,7 +167,7 @@ public final class HardwareSteps {
         text.append(parts.isEmpty() ? "" : " During the move, while the power is off:");
         Groups.of(parts, Work::task).forEach(part -> text.append(" %s.%s".formatted(action(part), part.getFirst().task().detail())));
         return new ManualStep(task.stage().moment(), text.toString(), Optional.of(objects.getFirst().id()),
-                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered))), false);
+                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered), task.outage() != Outage.NONE)), false);
     }
 
     private static List<Element> objects(List<Work> works) {
@@ -197,7 +197,7 @@ public final class HardwareSteps {
         String text = parts.stream().map(ManualStep::text).collect(Collectors.joining(" ", "Unless already done: ", ""));
         String action = parts.getFirst().hardware().orElseThrow().action();
         return new ManualStep(Moment.BEFORE, text, parts.getFirst().element(),
-                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList())), false);
+                Optional.of(new ManualStep.Hardware(action, works.stream().map(Work::change).toList(), false)), false);
     }
 
     /// The move of the quorum device is among the hardware changes.

@@ -19,7 +19,8 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
     }
 
     /// @param action the start of the text, without the procedure and without a full stop
-    public record Hardware(String action, List<HardwareChange> changes) {}
+    /// @param causesOutage whether equipment is disconnected or powered off meanwhile
+    public record Hardware(String action, List<HardwareChange> changes, boolean causesOutage) {}
 
     ManualStep(Moment moment, String text, Optional<ElementId> element) {
         this(moment, text, element, Optional.empty(), false);
