@@ -14,7 +14,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
-/// A field over an element in which its name is edited: Enter renames, Esc leaves it. A name that cannot be given is told
+/// A field over an element in which its name is edited: Enter or a click elsewhere renames, Esc leaves it. A name that cannot be given is told
 /// while it is typed.
 final class InlineRename {
 
@@ -43,7 +43,11 @@ final class InlineRename {
         field.textProperty().addListener((_, _, _) -> judge());
         field.focusedProperty().addListener((_, _, focused) -> {
             if (!focused) {
+                Optional<Verdict> verdict = verdict();
                 end();
+                if (verdict.orElse(null) instanceof Verdict.Offers offers) {
+                    model.session().commit(offers.best().edit());
+                }
             }
         });
         field.setOnAction(_ -> commit());
@@ -110,8 +114,8 @@ final class InlineRename {
     private void commit() {
         Optional<Verdict> verdict = verdict();
         if (verdict.isPresent() && verdict.get() instanceof Verdict.Offers offers) {
-            model.session().commit(offers.best().edit());
             leave();
+            model.session().commit(offers.best().edit());
         }
     }
 

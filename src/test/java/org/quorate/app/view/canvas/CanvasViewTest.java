@@ -366,6 +366,15 @@ class CanvasViewTest {
     }
 
     @Test
+    void aClickElsewhereKeepsTheTypedName(FxRobot robot) {
+        Frames.after(() -> view.rename(id(Host.class, "node1")));
+        robot.write("oak").clickOn(on(id(Host.class, "node3")));
+        Frames.pass();
+
+        assertThat(session.design().topology().named(Host.class, "oak")).isPresent();
+    }
+
+    @Test
     void a_double_click_edits_the_name_in_place(FxRobot robot) {
         TextField field = (TextField) node(robot, "#canvas-rename");
         Point2D at = on(id(Host.class, "node1"));
