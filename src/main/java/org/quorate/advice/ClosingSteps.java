@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingChanges;
 import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
@@ -90,6 +91,11 @@ final class ClosingSteps {
         return (finding.severity() == Severity.ERROR || risksData || isDoubt(finding)) && !declined.contains(finding.id());
     }
 
+    /// Such as a fencing delay that a new quorum device makes needless.
+    private boolean isCausedByPlan(Finding finding) {
+        return !FindingChanges.between(start.findings(), List.of(finding)).added().isEmpty();
+    }
+
     private boolean isDoubt(Finding finding) {
         return current.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.finding().stream())
                 .anyMatch(doubt -> doubt.id().equals(finding.id()));
@@ -116,7 +122,7 @@ final class ClosingSteps {
     }
 
     private Optional<Advice> automaticFixes() {
-        List<Correction> applied = new Fixer(checker).fixMatching(current, this::isOpen).applied();
+        List<Correction> applied = new Fixer(checker).fixMatching(current, each -> isOpen(each) || isCausedByPlan(each)).applied();
         if (applied.isEmpty()) {
             return Optional.empty();
         }

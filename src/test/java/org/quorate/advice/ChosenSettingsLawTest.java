@@ -1,0 +1,65 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.GoalCases;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingChanges;
+import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+
+/// The rules find nothing wrong with the settings that a plan has chosen, or has made needless.
+class ChosenSettingsLawTest {
+    private static final Path CASES = Path.of("src/test/resources/cases");
+    /// These ask for redundant hardware, which a plan buys only for a goal.
+    private static final Pattern HARDWARE_RULES = Pattern.compile("DOM-.*|NET-06|FEN-51");
+
+    @Test
+    void holdsForSomeDrafts() throws IOException, UnusableFileException {
+        assertLaw("chosen-settings", 3);
+    }
+
+    @Test
+    @Tag("full")
+    void holdsForManyDrafts() throws IOException, UnusableFileException {
+        assertLaw("drafts", 12);
+    }
+
+    private static void assertLaw(String folder, int seeds) throws IOException, UnusableFileException {
+        Map<String, Design> drafts = new LinkedHashMap<>();
+        try (Stream<Path> files = Files.list(CASES.resolve(folder))) {
+            for (Path file : files.sorted().toList()) {
+                drafts.put(file.getFileName().toString(), GoalCases.parsed(Files.readString(file)));
+            }
+        }
+        for (int seed = 0; seed < seeds; seed++) {
+            drafts.put("seed " + seed, FirstDraft.of(seed).design());
+        }
+        List<String> violations = new ArrayList<>();
+        drafts.forEach((name, draft) -> addedFindings(draft)
+                .forEach(each -> violations.add("%s: %s %s %s%n".formatted(name, each.severity(), each.rule(), each.message()))));
+        assertThat(violations).isEmpty();
+    }
+
+    private static List<Finding> addedFindings(Design draft) {
+        List<Advice> advice = Advise.goals(draft).advice();
+        if (advice.isEmpty()) {
+            return List.of();
+        }
+        return FindingChanges.between(advice.getFirst().before().findings(), advice.getLast().after().findings()).added().stream()
+                .filter(each -> !HARDWARE_RULES.matcher(each.rule()).matches())
+                .filter(each -> each.severity() != Severity.INFO || each.fixes().stream().anyMatch(fix -> !fix.choice())).toList();
+    }
+}
