@@ -13,7 +13,7 @@ import org.quorate.model.Design;
 import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.edit.DirectCabling;
+import org.quorate.model.edit.DirectCables;
 
 /// A node with direct cables reaches exactly the nodes to whose host one of them is intact, and nothing else in that network.
 class DirectCableLawTest {
@@ -75,7 +75,7 @@ class DirectCableLawTest {
         for (int left = random.nextInt(1, 8); left > 0; left--) {
             int one = random.nextInt(HOSTS);
             int other = (one + random.nextInt(1, HOSTS)) % HOSTS;
-            design = DirectCabling.connect(hosts.get(one), hosts.get(other), ElementId.of("ring")).apply(design);
+            design = DirectCables.connect(hosts.get(one), hosts.get(other), ElementId.of("ring")).apply(design);
         }
         return design;
     }

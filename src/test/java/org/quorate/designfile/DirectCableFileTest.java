@@ -19,7 +19,7 @@ import org.quorate.model.Design;
 import org.quorate.model.DirectCable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.edit.DirectCabling;
+import org.quorate.model.edit.DirectCables;
 import org.quorate.model.edit.Edit;
 
 /// Checks that a direct cable is saved with both ends, and that no edit leaves one end behind.
@@ -45,7 +45,7 @@ class DirectCableFileTest {
     }
 
     private static Design cabled(Design design, String one, String other) {
-        return DirectCabling.connect(host(design, one), host(design, other), RING).apply(design);
+        return DirectCables.connect(host(design, one), host(design, other), RING).apply(design);
     }
 
     private static Design saved(Design design, Edit edit) throws UnusableFileException {
@@ -61,7 +61,7 @@ class DirectCableFileTest {
         assertThat(Files.readString(file)).startsWith("quorate: 8\n").contains("through: a", "through: b", "# the left one");
         assertThat(folder.resolve("pair.yaml.v1.bak")).hasContent(UNCABLED);
         DesignText.Parsed raised = DesignFile.read(file);
-        Design lowered = DirectCabling.disconnect(DirectCable.all(raised.design().topology()).getFirst()).apply(raised.design());
+        Design lowered = DirectCables.disconnect(DirectCable.all(raised.design().topology()).getFirst()).apply(raised.design());
         assertThat(DesignText.write(lowered, raised.comments())).isEqualTo(UNCABLED);
     }
 

@@ -23,7 +23,7 @@ import org.quorate.layout.cables.CableLine;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.DirectCable;
-import org.quorate.model.edit.DirectCabling;
+import org.quorate.model.edit.DirectCables;
 
 class DirectCableDrawingTest {
 
@@ -54,7 +54,7 @@ class DirectCableDrawingTest {
 
     @Test
     void aComparisonMarksTheCableOnce() {
-        Scene without = Scene.of(DirectCabling.disconnect(DirectCable.all(design.topology()).getFirst()).apply(design));
+        Scene without = Scene.of(DirectCables.disconnect(DirectCable.all(design.topology()).getFirst()).apply(design));
 
         assertThat(statesOfRing(DiffDrawings.of(scene, without, List.of(), new BundledFonts()).over())).containsExactly(CableState.REMOVED);
         assertThat(statesOfRing(DiffDrawings.of(without, scene, List.of(), new BundledFonts()).over())).containsExactly(CableState.MOVED);
