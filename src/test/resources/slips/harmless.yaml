@@ -257,9 +257,8 @@ properties.stonith-max-attempts:
   source: Pacemaker Explained, Cluster Options
 
 properties.stonith-timeout:
-  excuses: [set 900, set 1 in cloud lms sites watchdog, omit in lms sites]
-  why: Successful fencing does not wait for the timeout. The cloud device has its own, and current Pacemaker raises the timeout to the
-    wait for a watchdog.
+  excuses: [set 900, set 1 in cloud]
+  why: Successful fencing does not wait for the timeout. The cloud device has its own.
   source: Pacemaker, daemons/fenced/fenced_remote.c (valid_fencing_timeout)
 
 properties.stonith-watchdog-timeout:

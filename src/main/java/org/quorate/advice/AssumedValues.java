@@ -3,6 +3,10 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceTimeouts;
+import org.quorate.analysis.SbdFacts;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Pdu;
@@ -10,6 +14,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 import org.quorate.text.Groups;
+import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Lists the values that the steps of a plan have chosen, and that the finished design still has.
@@ -23,7 +28,7 @@ record AssumedValues(List<Advice> plan) {
         }
     }
 
-    /// Returns the values of some steps. All outlets belong to the last step that chooses one.
+    /// Returns the values of some steps. All outlets belong to the last step that chooses one, and so do the timeouts of SBD.
     List<Assumed> of(List<Advice> steps) {
         List<Assumed> values =
                 new ArrayList<>(steps.stream().flatMap(step -> step.cure().assumed().stream()).distinct().filter(this::isKept).toList());
@@ -32,7 +37,37 @@ record AssumedValues(List<Advice> plan) {
         if (lastPlugging.filter(steps::contains).isPresent()) {
             values.addAll(outlets());
         }
+        Optional<Advice> lastTiming =
+                plan.reversed().stream().filter(step -> !newSbdTimeouts(step.before().facts(), step.after().facts()).isEmpty()).findFirst();
+        List<String> timeouts = newSbdTimeouts(plan.getFirst().before().facts(), plan.getLast().after().facts());
+        if (lastTiming.filter(steps::contains).isPresent() && !timeouts.isEmpty()) {
+            values.add(new Assumed("SBD timeouts", Names.listed(timeouts)));
+        }
         return values;
+    }
+
+    private static List<String> newSbdTimeouts(Facts before, Facts after) {
+        List<String> timeouts = new ArrayList<>(sbdTimeouts(after));
+        timeouts.removeAll(sbdTimeouts(before));
+        FenceTimeouts.Limit limit = after.fenceTimeouts().ofAll();
+        if (!timeouts.isEmpty() && limit.millis() != before.fenceTimeouts().ofAll().millis()) {
+            timeouts.add(limit.option() + " " + Durations.seconds(limit.millis()));
+        }
+        return timeouts;
+    }
+
+    /// Returns phrases such as `msgwait 30s`.
+    private static List<String> sbdTimeouts(Facts facts) {
+        SbdFacts sbd = facts.sbd();
+        if (!sbd.isRunning()) {
+            return List.of();
+        }
+        List<String> timeouts = new ArrayList<>(List.of("watchdog " + Durations.seconds(sbd.watchdogTimeout())));
+        sbd.messageWait().ifPresent(wait -> timeouts.add("msgwait " + Durations.seconds(wait)));
+        if (sbd.waits()) {
+            timeouts.add(sbd.option() + " " + Durations.seconds(sbd.waitMillis()));
+        }
+        return timeouts;
     }
 
     private Topology finished() {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
-import org.quorate.finding.FindingChanges;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -58,7 +57,10 @@ class ChosenSettingsLawTest {
         if (advice.isEmpty()) {
             return List.of();
         }
-        return FindingChanges.between(advice.getFirst().before().findings(), advice.getLast().after().findings()).added().stream()
+        List<Finding> before = advice.getFirst().before().findings();
+        // A new node is like its peers, so it also shares their findings.
+        return advice.getLast().after().findings().stream()
+                .filter(each -> before.stream().noneMatch(old -> old.rule().equals(each.rule()) && old.caseId().equals(each.caseId())))
                 .filter(each -> !HARDWARE_RULES.matcher(each.rule()).matches())
                 .filter(each -> each.severity() != Severity.INFO || each.fixes().stream().anyMatch(fix -> !fix.choice())).toList();
     }

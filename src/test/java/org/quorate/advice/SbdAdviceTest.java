@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.export.ExportOptions;
@@ -84,6 +86,14 @@ class SbdAdviceTest {
                 "sbd_remote");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"rooms | watchdog 35s, stonith-watchdog-timeout 70s and stonith-timeout 91s",
+            "rooms-with-remotes | watchdog 15s, msgwait 30s and stonith-timeout 67s"})
+    void timeoutsAreThoseOfCrmshAndAreMarkedAsAssumed(String name, String timeouts) throws IOException {
+        Plan plan = Advise.goals(draft("../chosen-settings/" + name));
+        assertThat(plan.edit().orElseThrow().assumed()).containsOnlyOnce(new Assumed("SBD timeouts", timeouts));
+    }
+
     @Test
     void anArrayThatFailsWithARackGetsDisksInTwoOtherRacks() throws IOException {
         Facts facts = finished(draft(RACKS, "array, place: hall", "array, place: rack1")).after().facts();
@@ -117,6 +127,7 @@ class SbdAdviceTest {
 
         assertDiskIsLastLevel(facts);
         assertThat(facts.sbd().waits()).isFalse();
+        assertThat(facts.sbd().messageWait()).contains(30_000L);
         assertThat(facts.fencing().device("watchdog")).isEmpty();
     }
 

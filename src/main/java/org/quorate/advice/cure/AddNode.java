@@ -45,30 +45,35 @@ final class AddNode implements StandardDesign {
         List<Node> peers = peers(trouble);
         boolean lacksPower = trouble.cause().root().kind() != CauseChain.Kind.CAPACITY && trouble.powerLoss().isPresent();
         boolean lacksStrategy = SHORTAGES.contains(trouble.cause().root().kind()) && PlaceBySize.mustComeFirst(trouble);
-        if (peers.isEmpty() || lacksPower || lacksStrategy || trouble.last().after().up().isEmpty()) {
+        if (peers.isEmpty() || lacksPower || lacksStrategy || (trouble.last().after().up().isEmpty() && !losesOnlyNode(trouble))) {
             return List.of();
         }
-        int count = lacksVotes(trouble) ? missingVotes(trouble) : count(trouble, peers.getFirst());
+        int count = losesOnlyNode(trouble) ? 1 : lacksVotes(trouble) ? missingVotes(trouble) : count(trouble, peers.getFirst());
         if (count < 1 || (lacksVotes(trouble) && count > MOST_VOTES)) {
             return List.of();
         }
         List<Candidate> candidates = new ArrayList<>();
         List<Node> inWorkingPlaces = peers.stream().filter(peer -> trouble.works(place(peer, trouble.topology()))).toList();
         if (!inWorkingPlaces.isEmpty()) {
-            candidates.add(adding(count, inWorkingPlaces, false, trouble));
+            candidates.add(adding(count, inWorkingPlaces, List.of(), trouble));
         }
+        List<ElementId> racks = trouble.topology().all(Rack.class).map(Rack::id).filter(trouble.outage()::works).toList();
         Set<ElementId> used = peers.stream().flatMap(peer -> place(peer, trouble.topology()).stream()).collect(Collectors.toSet());
         boolean isInRack = trouble.topology().find(place(peers.getFirst(), trouble.topology()), Rack.class).isPresent();
-        if (isInRack && trouble.topology().all(Rack.class).anyMatch(rack -> !used.contains(rack.id()) && trouble.outage().works(rack
-                .id()))) {
-            candidates.addFirst(adding(count, peers, true, trouble));
+        if (isInRack && !used.containsAll(racks)) {
+            candidates.addFirst(adding(count, peers, racks, trouble));
         }
         return candidates;
     }
 
+    /// A second cluster node is enough then, because of `two_node`.
+    private static boolean losesOnlyNode(Trouble trouble) {
+        return trouble.facts().nodes().clusterNodes().size() == 1 && trouble.last().after().up().isEmpty();
+    }
+
     private static boolean lacksVotes(Trouble trouble) {
         CauseChain.Kind cause = trouble.cause().root().kind();
-        return cause == CauseChain.Kind.QUORUM || cause == CauseChain.Kind.WAIT_FOR_ALL;
+        return losesOnlyNode(trouble) || cause == CauseChain.Kind.QUORUM || cause == CauseChain.Kind.WAIT_FOR_ALL;
     }
 
     /// Returns the number of further nodes with which the working ones are a majority.
@@ -110,24 +115,28 @@ final class AddNode implements StandardDesign {
         return Math.clamp(loads.size(), 1, MOST_NODES);
     }
 
-    private static Candidate adding(int count, List<Node> peers, boolean isSpread, Trouble trouble) {
-        Edit edit = trouble.edit("", draft -> added(draft, count, peers, isSpread, trouble.resources()));
+    /// @param racks those to spread the new nodes over; none: each goes to the place of a peer
+    private static Candidate adding(int count, List<Node> peers, List<ElementId> racks, Trouble trouble) {
+        Edit edit = trouble.edit("", draft -> added(draft, count, peers, racks, trouble.resources()));
         List<String> names = edit.apply(trouble.design()).topology().all(Host.class)
                 .filter(host -> trouble.topology().find(host.id()).isEmpty()).map(Host::name).toList();
         String kind = peers.getFirst().kind().term();
-        String label = "Add %s %s%s".formatted(Count.form(count, kind, kind + "s"), Ranges.of(names), isSpread ? " in another rack" : "");
+        String where = racks.isEmpty() ? "" : " in another rack";
+        String label = "Add %s %s%s".formatted(Count.form(count, kind, kind + "s"), Ranges.of(names), where);
         return new Candidate(Edit.of(label, edit.change()).assuming(edit.assumed()), peers.getFirst().machine(), Candidate.Effort.MACHINE)
                 .needing("Install %s like the other %ss.".formatted(Ranges.of(names), kind));
     }
 
-    private static Edit added(Draft start, int count, List<Node> peers, boolean isSpread, List<Resource> needing) {
+    private static Edit added(Draft start, int count, List<Node> peers, List<ElementId> racks, List<Resource> needing) {
         List<Node> present = peers.stream().flatMap(peer -> start.facts().nodes().find(peer.name()).stream()).toList();
         List<Assumed> assumed = new ArrayList<>();
         Design design = start.design();
         for (int i = 0; i < count && !present.isEmpty(); i++) {
             Draft draft = i == 0 ? start : start.next(design);
-            Node peer = Collections.min(present, Comparator.comparingLong(node -> neighbours(node, draft)));
-            Edit edit = new PeerNode(draft, peer).add(isSpread, needing).edit();
+            Node peer = Collections.min(present,
+                    Comparator.comparingLong(node -> nodesIn(place(node, draft.topology()), node.kind(), draft)));
+            Optional<ElementId> rack = racks.stream().min(Comparator.comparingLong(each -> nodesIn(Optional.of(each), peer.kind(), draft)));
+            Edit edit = new PeerNode(draft, peer).add(rack, needing).edit();
             assumed.addAll(edit.assumed());
             design = edit.apply(design);
         }
@@ -135,9 +144,8 @@ final class AddNode implements StandardDesign {
         return Edit.of("", _ -> result).assuming(assumed);
     }
 
-    private static long neighbours(Node node, Draft draft) {
-        Optional<ElementId> place = place(node, draft.topology());
-        return draft.facts().nodes().of(node.kind()).filter(other -> place(other, draft.topology()).equals(place)).count();
+    private static long nodesIn(Optional<ElementId> place, Node.Kind kind, Draft draft) {
+        return draft.facts().nodes().of(kind).filter(other -> place(other, draft.topology()).equals(place)).count();
     }
 
     /// Adjusts the quorum options that depend on the number of cluster nodes.

@@ -14,12 +14,14 @@ import org.quorate.analysis.ReplicaSet;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
+import org.quorate.compose.cabling.Installation;
 import org.quorate.compose.consequences.Consequences;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.ConstraintNames;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
@@ -63,15 +65,16 @@ public final class PeerNode {
 
     /// Returns the edit for the draft's design. The offer shows the new host.
     ///
-    /// @param isSpread true: the host goes to the least used rack instead of the peer's
-    /// @param pinned   the resources that may use the new node although they are confined to the peer
-    public Offer add(boolean isSpread, List<Resource> pinned) {
+    /// @param place  the rack or site of the new host; empty: that of the peer
+    /// @param pinned the resources that may use the new node although they are confined to the peer
+    public Offer add(Optional<ElementId> place, List<Resource> pinned) {
         Design before = original.design();
         Offer duplicate = Copying.duplicate(before, List.of(peerHost.id()), original.spared()).orElseThrow();
-        Edit copy = isSpread ? duplicate.edit().then(new Spreading(before).of(before, duplicate.edit().apply(before))) : duplicate.edit();
+        Edit copy = place.map(target -> duplicate.edit().then(Edit.of("", design -> Installation.move(design, newHost(design), target))))
+                .orElse(duplicate.edit());
         Edit complete = Consequences.added(copy, before, id -> !before.topology().elements().contains(id), UnaryOperator.identity());
         Draft copied = original.next(complete.apply(before));
-        Host host = copied.all(Host.class).filter(each -> before.topology().find(each.id()).isEmpty()).findFirst().orElseThrow();
+        Host host = newHost(copied.design());
         Node node = copied.nodeOn(host).orElseThrow();
 
         PowerCords cords = new PowerCords(copied.design(), copied.facts());
@@ -90,6 +93,10 @@ public final class PeerNode {
         String kind = node.kind().term();
         Edit edit = Edit.of("Add %s %s like %s".formatted(kind, node.name(), peer.name()), _ -> placed).assuming(assumed);
         return new Offer("%s becomes a %s like %s".formatted(node.name(), kind, peer.name()), edit, List.of(host.id()));
+    }
+
+    private Host newHost(Design design) {
+        return design.topology().all(Host.class).filter(each -> original.topology().find(each.id()).isEmpty()).findFirst().orElseThrow();
     }
 
     private static List<String> addresses(Draft draft, Node node, Host host) {

@@ -120,10 +120,10 @@ final class ExistingFencing {
     /// The settings that the existing devices of a method share, or the defaults if there are no devices.
     PlannedLevel level(FencingMethod method, List<Node> nodes) {
         if (method.isSbd()) {
-            long seconds = facts.sbd().isRunning() ? facts.sbd().watchdogTimeout() / 1000 : SbdSetup.proposedTimeout(facts);
+            int seconds = SbdSetup.watchdogTimeout(facts, method == FencingMethod.SBD_DISK);
             return new PlannedLevel(method, Map.of(
                     Setting.DISKS, method == FencingMethod.WATCHDOG ? "" : String.join(",", facts.sbd().disks().value().orElse(List.of())),
-                    Setting.TIMEOUT, Long.toString(seconds)));
+                    Setting.TIMEOUT, Integer.toString(seconds)));
         }
         List<FenceDevice> own = nodes.stream().flatMap(node -> devices(node, method)).distinct().toList();
         List<FenceDevice> devices = own.isEmpty() ? devices(method).toList() : own;

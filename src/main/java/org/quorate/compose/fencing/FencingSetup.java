@@ -171,7 +171,16 @@ public final class FencingSetup {
 
     /// @throws IllegalArgumentException if the text is no value for the setting
     public FencingSetup with(int index, Setting setting, String text) {
-        return changing(all -> all.set(index, all.get(index).with(setting, text)));
+        PlannedLevel old = levels.get(index);
+        PlannedLevel edited = old.with(setting, text);
+        // SBD with and without disks have different default timeouts.
+        boolean takesDefault = edited.method() != old.method() && old.get(Setting.TIMEOUT).equals(defaultTimeout(old));
+        PlannedLevel level = takesDefault ? edited.with(Setting.TIMEOUT, defaultTimeout(edited).orElseThrow()) : edited;
+        return changing(all -> all.set(index, level));
+    }
+
+    private Optional<String> defaultTimeout(PlannedLevel level) {
+        return existing.level(level.method(), nodes).get(Setting.TIMEOUT);
     }
 
     private FencingSetup changing(Consumer<List<PlannedLevel>> change) {

@@ -97,7 +97,7 @@ public final class FencingBuilder {
     public Design build() {
         levels.write();
         Design built = draft.design();
-        return complete(design, enablesWatchdog ? SbdSetup.diskless(built, facts, SbdSetup.proposedTimeout(facts)) : built);
+        return complete(design, enablesWatchdog ? SbdSetup.diskless(built, facts, SbdSetup.watchdogTimeout(facts, false)) : built);
     }
 
     /// Whether a node can get another level.

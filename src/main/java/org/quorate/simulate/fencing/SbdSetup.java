@@ -14,12 +14,14 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.PropertyEdit;
 import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.WatchdogWait.ShortTimeout;
 import org.quorate.analysis.quorum.QdeviceTimes;
 import org.quorate.fencing.DeviceParameters;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.FencingDraft;
 import org.quorate.fencing.SbdDefaults;
+import org.quorate.model.Cluster;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
@@ -27,12 +29,14 @@ import org.quorate.model.edit.Changes;
 
 /// Configures SBD in a design, with the timeouts that its other settings require.
 ///
-/// Source: sbd(8); corosync-qdevice(8); Pacemaker Explained, `stonith-watchdog-timeout`
+/// Source: sbd(8); corosync-qdevice(8); Pacemaker Explained, `stonith-watchdog-timeout`; crmsh, profiles.yml and sbd.py
 public final class SbdSetup {
 
     /// The shortest boot of a VM, in ms.
     public static final long VIRTUAL_BOOT = 20_000;
 
+    /// crmsh demands this watchdog timeout, in ms. With disks, it also outlasts a short stall of the path to them.
+    private static final long SAFE_WATCHDOG = 15_000;
     private static final int SYNC_MARGIN = 5_000;
     /// systemd aborts the start of sbd after 90 s.
     private static final long LONGEST_START_DELAY = 80_000;
@@ -42,10 +46,20 @@ public final class SbdSetup {
     }
 
     /// The design's watchdog timeout in seconds, raised if its quorum device can take that long to answer.
-    public static int proposedTimeout(Facts facts) {
+    public static int outlastingTimeout(Facts facts) {
         long present = facts.sbd().watchdogTimeout();
         long sync = facts.topology().quorumDevice().map(device -> QdeviceTimes.of(device).syncTimeout()).orElse(0L);
         return (int) Math.ceilDiv(present > sync ? present : sync + SYNC_MARGIN, 1000);
+    }
+
+    /// The watchdog timeout in seconds for a method of SBD. A method that the cluster already uses keeps its value.
+    public static int watchdogTimeout(Facts facts, boolean hasDisks) {
+        boolean isInUse = facts.sbd().isRunning() && (facts.sbd().hasDisks() || (!hasDisks && facts.sbd().waits()));
+        if (isInUse) {
+            return (int) (facts.sbd().watchdogTimeout() / 1000);
+        }
+        long least = hasDisks || facts.software().usesCrmsh() ? SAFE_WATCHDOG : 0;
+        return Math.max(outlastingTimeout(facts), (int) (least / 1000));
     }
 
     /// False if an even split, or the loss of one of two nodes, would reset every node.
@@ -76,7 +90,7 @@ public final class SbdSetup {
     /// Raises the timeouts of diskless SBD so that no node is reset while it waits for the quorum device.
     public static Design outlastingQuorumDevice(Design design) {
         Facts facts = Facts.of(design.topology());
-        int timeout = proposedTimeout(facts);
+        int timeout = outlastingTimeout(facts);
         if (design.topology().cluster().sbd().isEmpty() || facts.sbd().hasDisks() || 1000L * timeout <= facts.sbd().watchdogTimeout()) {
             return design;
         }
@@ -84,7 +98,7 @@ public final class SbdSetup {
                 .filter(wait -> wait > 0 && wait < 1000L * SbdDefaults.waitFor(timeout)).isPresent();
         Design raised =
                 waitsTooBriefly ? diskless(design, facts, timeout) : change(design, facts, sbd -> SbdDefaults.diskless(sbd, timeout));
-        return WatchdogWait.withLongerTimeouts(raised, Facts.of(raised.topology()));
+        return withFencingTimeouts(raised, Facts.of(raised.topology()));
     }
 
     /// Adds nodes to the watchdog device. A new device also lists the nodes that the watchdog fenced without it, and no others:
@@ -102,35 +116,55 @@ public final class SbdSetup {
                 device -> draft.changeDevice(device.name(), stored -> FenceTargets.of(device.primitive()).storedAs(stored).set(names)));
     }
 
-    /// The least timeout of a fence device that writes to the SBD disks, in ms.
-    public static long leastDiskTimeout(long messageWait) {
-        return messageWait * 12 / 10;
+    /// The least fencing timeout for the wait of SBD, which is `msgwait` or `stonith-watchdog-timeout`. Both times are in ms.
+    public static long leastTimeout(long wait) {
+        return wait * 12 / 10;
     }
 
     /// The fencing timeout that also leaves time for a new membership, in ms.
-    public static long proposedDiskTimeout(Facts facts, long messageWait) {
-        return Math.max(leastDiskTimeout(messageWait), 60_000L) + facts.totem().effective() + facts.totem().consensus();
+    public static long fencingTimeout(Facts facts, long wait) {
+        return Math.max(leastTimeout(wait), 60_000L) + facts.totem().effective() + facts.totem().consensus();
+    }
+
+    /// Returns the timeout that applies to watchdog fencing, with the value to propose; empty if the cluster has no such fencing.
+    public static Optional<ShortTimeout> timeoutOfWatchdog(Facts facts) {
+        if (!facts.fencing().isEnabled() || facts.nodes().all().stream().noneMatch(facts.fencing()::isByWatchdog)) {
+            return Optional.empty();
+        }
+        long needed = fencingTimeout(facts, facts.sbd().waitMillis());
+        return Optional.of(facts.fencing().device(Fencing.WATCHDOG).map(device -> ShortTimeout.of(facts, device, needed))
+                .orElseGet(() -> new ShortTimeout(Optional.empty(), facts.fenceTimeouts().ofAll(), needed)));
     }
 
     static Design withSufficientTimes(Design before, Design after, Facts facts) {
-        Design raised = WatchdogWait.withLongerTimeouts(after, facts);
-        Optional<Sbd> previous = before.topology().cluster().sbd();
-        if (previous.equals(after.topology().cluster().sbd())) {
-            return raised;
+        Cluster old = before.topology().cluster();
+        if (old.sbd().equals(after.topology().cluster().sbd()) && old.property(SbdDefaults.WAIT_PROPERTY).equals(facts.sbd().wanted())) {
+            return WatchdogWait.withLongerTimeouts(after, facts);
         }
-        Design waiting = facts.sbd().messageWait().map(wait -> withDiskTimeouts(raised, facts, wait)).orElse(raised);
-        return previous.isEmpty() ? withStartDelay(waiting, facts) : waiting;
+        Design raised = withFencingTimeouts(after, facts);
+        return old.sbd().isEmpty() ? withStartDelay(raised, facts) : raised;
+    }
+
+    private static Design withFencingTimeouts(Design design, Facts facts) {
+        Design raised = WatchdogWait.withLongerTimeouts(design, facts);
+        Facts current = raised == design ? facts : Facts.of(raised.topology());
+        Design waiting = timeoutOfWatchdog(current).map(timeout -> accepted(raised, current, timeout, current.sbd().waitMillis()))
+                .orElse(raised);
+        return current.sbd().messageWait().map(wait -> withDiskTimeouts(waiting, current, wait)).orElse(waiting);
+    }
+
+    /// Raises a timeout that is too short for the wait. crmsh accepts nothing below the proposed value.
+    private static Design accepted(Design design, Facts facts, ShortTimeout timeout, long wait) {
+        long least = facts.software().usesCrmsh() ? timeout.needed() : leastTimeout(wait);
+        return timeout.limit().millis() < least ? timeout.raising().apply(design) : design;
     }
 
     private static Design withDiskTimeouts(Design design, Facts facts, long messageWait) {
         FenceTimeouts timeouts = facts.fenceTimeouts();
-        long least = leastDiskTimeout(messageWait);
+        long least = leastTimeout(messageWait);
         Design raised = design;
         for (FenceDevice device : facts.fencing().devices().stream().filter(each -> each.agent() == FenceAgent.SBD).toList()) {
-            FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
-            if (limit.millis() < least) {
-                raised = WatchdogWait.ShortTimeout.of(facts, device, proposedDiskTimeout(facts, messageWait)).raising().apply(raised);
-            }
+            raised = accepted(raised, facts, ShortTimeout.of(facts, device, fencingTimeout(facts, messageWait)), messageWait);
             Optional<FenceTimeouts.Limit> ofAgent = timeouts.ofAgent(device).filter(each -> each.millis() <= messageWait);
             if (ofAgent.isPresent()) {
                 raised = Changes.element(raised, device.primitive().id(), Primitive.class,

@@ -9,6 +9,7 @@ import static org.quorate.advice.cure.DraftCase.read;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.advice.Advise;
@@ -24,13 +25,15 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Assumed;
 import org.quorate.rules.resources.AttributeTypo;
+import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.event.Event;
 
 class NodeCuresTest {
 
     private static Design withCopyOf(String peer, Design design) {
         Facts facts = Facts.of(design.topology());
-        return new PeerNode(new Draft(design, facts), facts.nodes().find(peer).orElseThrow()).add(false, List.of()).edit().apply(design);
+        return new PeerNode(new Draft(design, facts), facts.nodes().find(peer).orElseThrow()).add(Optional.empty(), List.of()).edit()
+                .apply(design);
     }
 
     private static List<String> eligible(Design design, String resource) {
@@ -122,5 +125,16 @@ class NodeCuresTest {
 
             assertThat(AttributeTypo.excluding(facts, facts.resources().find("web").orElseThrow())).isEmpty();
         }
+    }
+
+    @Test
+    void theOnlyClusterNodeGetsAPartner() throws IOException {
+        Design draft = read("../chosen-settings/one-cluster-node");
+        CheckedDesign result = Advise.goals(draft).advice().getLast().after();
+        Facts facts = result.facts();
+
+        assertThat(result.goals().misses()).isEmpty();
+        assertThat(facts.nodes().clusterNodes()).hasSize(2).allMatch(facts.fencing()::isCovered);
+        assertThat(facts.fenceDelays().isRace()).isFalse();
     }
 }

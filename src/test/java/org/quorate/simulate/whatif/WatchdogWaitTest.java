@@ -55,7 +55,8 @@ class WatchdogWaitTest {
     void theCheckReportsOnlyAKnownVersion() {
         RuleVerdict.of("FEN-55", design("60s", "2.1.5")).finds(ExpectedProblem.on().ofCase("watchdog").at("stonith-timeout"))
                 .everyFixRemoves();
-        RuleVerdict.of("FEN-55", design("60s", "2.1")).findsNothing();
+        RuleVerdict.of("FEN-55", design("90s", "2.1")).findsNothing();
+        RuleVerdict.of("FEN-55", design("60s", "2.1")).finds(ExpectedProblem.on().ofCase("watchdog-margin").at("stonith-timeout"));
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
+import org.quorate.simulate.fencing.SbdSetup;
 
 /// Reports fencing that may time out. FEN-40 and FEN-58 report the devices that always do.
 final class Fen55TimeToFence extends BuiltInRule {
@@ -31,10 +32,13 @@ final class Fen55TimeToFence extends BuiltInRule {
     /// The time that a fix adds to what a device needs, in ms.
     private static final long MARGIN = 40_000;
     private static final String KDUMP = "kdump";
+    private static final String THIN_MARGIN = "watchdog-margin";
+    /// Source: daemons/fenced/fenced_remote.c (`valid_fencing_timeout`)
+    private static final String EXTENDS_TIMEOUT_SINCE = "2.1.8";
     private static final String IMPACT = "If %s expires first, fencing fails and the resources of the node are not recovered.";
 
     Fen55TimeToFence() {
-        super(declare("FEN-55").warnsOfFailedRecovery().goalImpact(GoalImpact.FENCING).caseImpact(GoalImpact.HARMLESS, KDUMP));
+        super(declare("FEN-55").warnsOfFailedRecovery().goalImpact(GoalImpact.FENCING).caseImpact(GoalImpact.HARMLESS, KDUMP, THIN_MARGIN));
     }
 
     @Override
@@ -48,8 +52,21 @@ final class Fen55TimeToFence extends BuiltInRule {
         WatchdogWait wait = new WatchdogWait(facts);
         Stream<Problem> ofDevices = Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
                 .flatMap(device -> ofDevice(facts, device).stream()), beforeMembership(facts));
-        return Stream.concat(ofDevices,
-                wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)) : Stream.empty());
+        List<Problem> afterLevels =
+                wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)).toList() : List.of();
+        return Stream.concat(ofDevices, afterLevels.isEmpty() ? duringWatchdogWait(facts).stream() : afterLevels.stream());
+    }
+
+    private static Optional<Problem> duringWatchdogWait(Facts facts) {
+        long wait = facts.sbd().waitMillis();
+        return SbdSetup.timeoutOfWatchdog(facts).filter(timeout -> timeout.limit().millis() < SbdSetup.leastTimeout(wait)).map(timeout -> {
+            Problem problem = tooShort(timeout, "the %s watchdog wait and a margin".formatted(Durations.seconds(wait)));
+            // Pacemaker itself adds a fifth to the timeout.
+            boolean canExpire = timeout.limit().millis() * 12 / 10 <= wait && !facts.version().isAtLeast(EXTENDS_TIMEOUT_SINCE);
+            return canExpire
+                    ? problem.withCase("watchdog-wait").because("Before Pacemaker 2.1.8, fencing times out before the wait ends.")
+                    : problem.withCase(THIN_MARGIN).because("SUSE requires 20 % more than the wait, and crmsh reports less as an error.");
+        });
     }
 
     /// Reports the cluster's timeout once, with the value that its slowest device needs.

@@ -64,17 +64,17 @@ final class Fen40DiskTimeouts extends BuiltInRule {
                 .filter(limit -> !limit.equals(all) && isShort(limit, needed))
                 .map(limit -> Problem.of("%s of %s is %s; expected at least %s (1.2 × the %d s msgwait)."
                         .formatted(limit.option(), device.name(), Durations.seconds(limit.millis()),
-                                Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000), device.primitive().id())
+                                Durations.seconds(SbdSetup.leastTimeout(needed)), needed / 1000), device.primitive().id())
                         .at(limit.option())
                         .because(TIMES_OUT)
-                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))));
+                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Durations.seconds(SbdSetup.fencingTimeout(facts, needed))))));
         boolean counts = devices.isEmpty() || devices.stream().anyMatch(device -> facts.fenceTimeouts().ofPacemaker(device).equals(all));
         return Stream.concat(own, counts && isShort(all, needed)
                 ? Stream.of(reminded(facts, devices, Problem.of(all.option() + " is %s; expected at least %s (1.2 × the %d s msgwait)."
-                        .formatted(Durations.seconds(all.millis()), Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000))
+                        .formatted(Durations.seconds(all.millis()), Durations.seconds(SbdSetup.leastTimeout(needed)), needed / 1000))
                         .at(all.option())
                         .because(TIMES_OUT))
-                        .fix(Remedy.setProperty(all.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed)))))
+                        .fix(Remedy.setProperty(all.option(), Durations.seconds(SbdSetup.fencingTimeout(facts, needed)))))
                 : Stream.empty());
     }
 
@@ -92,7 +92,7 @@ final class Fen40DiskTimeouts extends BuiltInRule {
                 .map(limit -> Problem.of("power_timeout of %s is %s; expected more than the %d s msgwait."
                         .formatted(device.name(), Durations.seconds(limit.millis()), needed / 1000), device.primitive().id())
                         .at(limit.option()).because("The agent times out before SBD fencing completes, regardless of Pacemaker's timeout.")
-                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(SbdSetup.leastDiskTimeout(needed), 1000L))))));
+                        .fix(ResourceRemedy.setParameter(device.primitive(), limit.option(), Long.toString(Math.ceilDiv(SbdSetup.leastTimeout(needed), 1000L))))));
     }
 
     private static List<FenceDevice> devices(Facts facts) {
@@ -100,6 +100,6 @@ final class Fen40DiskTimeouts extends BuiltInRule {
     }
 
     private static boolean isShort(Limit limit, long needed) {
-        return limit.millis() < SbdSetup.leastDiskTimeout(needed);
+        return limit.millis() < SbdSetup.leastTimeout(needed);
     }
 }

@@ -52,7 +52,7 @@ final class Fen44WatchdogOutlastsQdevice extends BuiltInRule {
                     .because("sbd then relies only on its disks: a node that loses them is reset even if it has quorum.")
                     .as(Severity.INFO));
         }
-        String label = "Set SBD_WATCHDOG_TIMEOUT=%d and raise the timeouts that depend on it".formatted(SbdSetup.proposedTimeout(facts));
+        String label = "Set SBD_WATCHDOG_TIMEOUT=%d and raise the timeouts that depend on it".formatted(SbdSetup.outlastingTimeout(facts));
         return Optional.of((facts.sbd().outlasts(device) ? problem.as(Severity.WARNING) : problem
                 .withCase(facts.sbd().trustsSlowDevices() ? "old-sbd" : "no-start").because(facts.sbd().trustsSlowDevices()
                 ? "With sbd before 1.4.2, an isolated node can keep running after it is assumed fenced."

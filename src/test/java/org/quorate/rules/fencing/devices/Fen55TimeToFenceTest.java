@@ -59,6 +59,22 @@ class Fen55TimeToFenceTest {
                 .finds(on("dump").ofCase("kdump").at("stonith-timeout").stating("90s", "60s")).everyFixRemoves();
     }
 
+    private static Designs watchdogs(String wait) {
+        return Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", wait);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"51s, watchdog-margin", "70s, watchdog-margin", "72s, watchdog-wait"})
+    void theTimeoutMustOutlastTheWatchdogWait(String wait, String caseId) {
+        RuleVerdict.of(rule, watchdogs(wait)).finds(on().ofCase(caseId).at("stonith-timeout").stating("60s", wait)).everyFixRemoves();
+    }
+
+    @Test
+    void aFifthMoreThanTheWatchdogWaitIsEnough() {
+        RuleVerdict.of(rule, watchdogs("50s")).findsNothing();
+        RuleVerdict.of(rule, watchdogs("70s").property("stonith-timeout", "84s")).findsNothing();
+    }
+
     /// The downtimes were measured in the lab.
     @ParameterizedTest
     @CsvSource({"3000, 60s, 24, false", "40000, 60s, 118, true", "40000, 120s, 106, false"})
