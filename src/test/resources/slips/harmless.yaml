@@ -259,7 +259,7 @@ properties.stonith-max-attempts:
 properties.stonith-timeout:
   excuses: [set 900, set 1 in cloud]
   why: Successful fencing does not wait for the timeout. The cloud device has its own.
-  source: Pacemaker, daemons/fenced/fenced_remote.c (valid_fencing_timeout)
+  source: Pacemaker, daemons/fenced/fenced_remote.c
 
 properties.stonith-watchdog-timeout:
   excuses: [set 900 in libvirt sbd-disk vcenter]

@@ -181,7 +181,7 @@ class TwoRoomsFindingsTest {
         Design design = saved("rooms-final");
         CheckResult result = CHECKER.check(design);
         assertThat(result.findings()).filteredOn(each -> each.severity() != Severity.INFO).extracting(Finding::rule)
-                .containsExactlyInAnyOrder("RES-23", "RES-24", "RES-65", "REM-33");
+                .containsExactlyInAnyOrder("FEN-55", "RES-23", "RES-24", "RES-65", "REM-33");
         assertThat(result.muted()).singleElement().satisfies(muted -> assertThat(muted.finding().parts()).hasSize(6));
         assertThat(Waiving.back(result.muted().getFirst(), design.settings()).orElseThrow().apply(design).settings().waivers()).isEmpty();
     }
