@@ -80,7 +80,17 @@ public final class Advisor {
     }
 
     private Plan planForGoals(List<Weakness> skipped, Consumer<Plan> progress) {
-        return ClosingSteps.addedTo(plan(new GoalAim(), fresh.get(), skipped, progress), checker, skipped);
+        Aim aim = new GoalAim();
+        CheckedDesign start = fresh.get();
+        List<Advice> repairs = Repairs.of(checker, start, skipped);
+        Planner.Search search =
+                (weakness, current) -> Repairs.unlessWorkaround(new AdviceSearch(aim, weakness, start, current, checker.rules()).run());
+        Planner planner = new Planner(aim, repairs.isEmpty() ? start : repairs.getLast().after(), skipped, search);
+        return ClosingSteps.addedTo(joined(repairs, planner.plan(part -> progress.accept(joined(repairs, part)))), checker, skipped);
+    }
+
+    private static Plan joined(List<Advice> first, Plan rest) {
+        return new Plan(Stream.concat(first.stream(), rest.proposals().stream()).toList(), rest.isComplete());
     }
 
     /// @param instants the events of each step
@@ -140,7 +150,7 @@ public final class Advisor {
         }
         // A service can recover from the failure, even if no change makes it fast enough for its goal.
         Aim aim = new ScenarioAim(scenarios, kinds);
-        Plan own = plan(aim, start, List.of(), _ -> {});
+        Plan own = plan(aim, start);
         boolean isUnanswered = own.advice().isEmpty() && (missesGoal || (!own.proposals().isEmpty() && isReachedWithGoals(aim)));
         // Hardware for this failure alone is wasted if the plan for the goals cures it too.
         boolean buysHardware = own.advice().stream().anyMatch(step -> !step.price().purchases().isEmpty());
@@ -163,8 +173,8 @@ public final class Advisor {
         return !advice.isEmpty() && aim.weaknesses(advice.getLast().after(), Set.of()).isEmpty();
     }
 
-    private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {
+    private Plan plan(Aim aim, CheckedDesign start) {
         Planner.Search search = (weakness, current) -> new AdviceSearch(aim, weakness, start, current, checker.rules()).run();
-        return new Planner(aim, start, skipped, search).plan(progress);
+        return new Planner(aim, start, List.of(), search).plan(_ -> {});
     }
 }

@@ -6,24 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.advice.cure.Candidate;
-import org.quorate.advice.cure.Cure;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingChanges;
 import org.quorate.finding.FindingId;
-import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
-import org.quorate.model.edit.Assumed;
-import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Correction;
-import org.quorate.rules.Fixer;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -40,18 +33,19 @@ final class ClosingSteps {
     private static final int MOST_SEARCHES = 3;
     private static final int MOST_CHOICES = 4;
     private static final int MOST_FAILURES = 8;
-    private static final Set<StepSymptom.Kind> IMPACTS = Set.of(StepSymptom.Kind.NO_QUORUM, StepSymptom.Kind.UNFENCED);
 
     private final Checker checker;
     private final CheckedDesign start;
+    private final FixSteps fixes;
     private final List<FindingId> declined;
     private final List<Proposal> proposals;
     private CheckedDesign current;
 
     private ClosingSteps(Plan plan, Checker checker, List<Weakness> skipped) {
         this.checker = checker;
-        declined = skipped.stream().flatMap(weakness -> weakness.errors().stream()).map(Finding::id).toList();
+        declined = ErrorAim.declined(skipped);
         start = plan.advice().getFirst().before();
+        fixes = new FixSteps(checker, start);
         current = plan.advice().getLast().after();
         proposals = new ArrayList<>(plan.proposals());
     }
@@ -61,18 +55,22 @@ final class ClosingSteps {
     }
 
     private Plan finish() {
-        automaticFixes().ifPresent(this::add);
+        applyAutomaticFixes();
         // While a goal is missed, the owner's decision on it may also remove the errors.
         if (new GoalAim().weaknesses(current, Set.of()).isEmpty()) {
             CheckedDesign fixed = current;
             cureFailures();
             // A fix that was unsafe can be safe with the new hardware.
             if (current != fixed) {
-                automaticFixes().ifPresent(this::add);
+                applyAutomaticFixes();
             }
             takeFirstChoices();
         }
         return new Plan(proposals, true);
+    }
+
+    private void applyAutomaticFixes() {
+        fixes.automatic(current, each -> isOpen(each) || isCausedByPlan(each)).ifPresent(this::add);
     }
 
     private void add(Advice step) {
@@ -111,42 +109,15 @@ final class ClosingSteps {
                 return;
             }
             tried.add(next.get().id());
-            firstChoice(next.get()).ifPresent(this::add);
+            fixes.firstChoice(current, next.get()).ifPresent(this::add);
         }
-    }
-
-    private Optional<Advice> firstChoice(Finding finding) {
-        Fix fix = finding.fixes().getFirst();
-        List<Assumed> choice = fix.choice() ? List.of(new Assumed("choice for " + finding.rule(), fix.label())) : List.of();
-        return safeStep(List.of(finding), fix.label(), fix.edit().assuming(choice)).filter(step -> step.promise().isCertain());
-    }
-
-    private Optional<Advice> automaticFixes() {
-        List<Correction> applied = new Fixer(checker).fixMatching(current, each -> isOpen(each) || isCausedByPlan(each)).applied();
-        if (applied.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Finding> errors = applied.stream().map(Correction::finding).toList();
-        Edit edit = applied.stream().map(each -> each.fix().edit()).reduce(Edit::then).orElseThrow();
-        return safeStep(errors, "Apply the automatic fixes", edit);
-    }
-
-    private Optional<Advice> safeStep(List<Finding> errors, String label, Edit edit) {
-        Candidate fixes = new Candidate(Edit.of(label, edit::apply).assuming(edit.assumed()), Optional.empty(),
-                Candidate.Effort.CONFIGURATION, List.of(), false);
-        Cure cure = _ -> List.of(fixes);
-        Aim aim = new ErrorAim(errors, new ScenarioAim(List.of(), IMPACTS));
-        AdviceProof proof = new AdviceProof(aim, Weakness.of(errors), start, current);
-        Optional<ChangedDesign> changed = ChangedDesign.of(current).with(new ChangedDesign.Change(cure, false, List.of(fixes)));
-        return changed.map(proof::of).orElse(null) instanceof AdviceProof.Proved(Advice advice) && !advice.isUnsafe() ? Optional.of(advice)
-                : Optional.empty();
     }
 
     private void cureFailures() {
         int searches = 0;
         for (List<Finding> sameRule : Groups.of(openErrors(), Finding::rule)) {
             List<Finding> errors = openErrors().stream().filter(error -> error.rule().equals(sameRule.getFirst().rule())).toList();
-            Aim aim = new ErrorAim(errors, new ScenarioAim(failures(errors), IMPACTS));
+            Aim aim = ErrorAim.of(errors, failures(errors));
             Optional<Weakness> weakness = aim.weaknesses(current, Set.of()).stream().findFirst();
             if (weakness.isPresent() && searches++ < MOST_SEARCHES
                     && new AdviceSearch(aim, weakness.get(), start, current, checker.rules()).run() instanceof Advice advice

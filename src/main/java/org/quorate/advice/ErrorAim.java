@@ -4,15 +4,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Names;
 
 /// Asks for a design without some errors that no goal covers.
 ///
 /// @param failures those that show the impact of the errors, and so lead to their cures; none if the errors have automatic fixes
 record ErrorAim(List<Finding> errors, ScenarioAim failures) implements Aim {
+
+    static ErrorAim of(List<Finding> errors, List<List<List<Event>>> failures) {
+        return new ErrorAim(errors, new ScenarioAim(failures, Set.of(StepSymptom.Kind.NO_QUORUM, StepSymptom.Kind.UNFENCED)));
+    }
+
+    static List<FindingId> declined(List<Weakness> skipped) {
+        return skipped.stream().flatMap(weakness -> weakness.errors().stream()).map(Finding::id).toList();
+    }
 
     static List<Finding> errorsIn(CheckedDesign design) {
         return design.findings().stream().filter(finding -> finding.severity() == Severity.ERROR).toList();
@@ -37,7 +47,7 @@ record ErrorAim(List<Finding> errors, ScenarioAim failures) implements Aim {
         return new Promise(fixed, met, List.of(), GoalAim.conditions(met), areFixed, Optional.empty());
     }
 
-    private static boolean remains(Finding error, CheckedDesign after) {
+    static boolean remains(Finding error, CheckedDesign after) {
         return after.findings().stream().anyMatch(each -> each.id().equals(error.id()) && each.severity() == error.severity());
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.simulate.goal.search.WeakDesigns.matrix;
 import static org.quorate.simulate.goal.search.WeakDesigns.read;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,11 +55,11 @@ class AdvicePriceTest {
 
     @Test
     void aThinRecoveryAlsoGetsConcurrentFencingAfterTheFixOfADoubt() {
-        Advice found = Advise.first(read("hospital", "within: 300", "within: 400", "  resourceDefaults:",
-                "  properties: {startup-fencing: false}\n$0"));
+        List<Advice> found = Advise.goals(read("hospital", "within: 300", "within: 400", "  resourceDefaults:",
+                "  properties: {startup-fencing: false}\n$0")).advice();
 
-        assertThat(found.changes().reversed().subList(0, 2)).satisfiesExactly(
-                last -> assertThat(last).startsWith("Set concurrent-fencing=true"), fix -> assertThat(fix).contains("startup-fencing"));
+        assertThat(found.getFirst().changes()).singleElement().asString().contains("startup-fencing");
+        assertThat(found.get(1).changes().getLast()).startsWith("Set concurrent-fencing=true");
     }
 
     @Test

@@ -30,7 +30,7 @@ class ClosingStepsTest {
         Plan plan = Advise.goals(draft);
         CheckedDesign result = finished(plan);
 
-        assertThat(plan.steps()).extracting(PlanStep::rules).containsExactly("GOAL-01", "QUO-22", "FEN-26", "FEN-28");
+        assertThat(plan.steps()).extracting(PlanStep::rules).containsExactly("FEN-04", "GOAL-01", "QUO-22", "FEN-26", "FEN-28");
         assertThat(result.design().topology().all(Host.class)).hasSize(4);
         assertThat(result.design().topology().all(SharedStorage.class)).isEmpty();
         assertThat(plan.edit().orElseThrow().apply(draft).topology().cluster().property("no-quorum-policy")).contains("stop");
@@ -43,7 +43,7 @@ class ClosingStepsTest {
         List<Finding> quorum = Advise.CHECKER.check(draft).findings().stream().filter(each -> each.rule().equals("QUO-22")).toList();
 
         assertThat(advisor.forGoalsExcept(List.of(Weakness.of(quorum))).steps()).extracting(PlanStep::rules)
-                .containsExactly("GOAL-01", "FEN-26", "FEN-28");
+                .containsExactly("FEN-04", "GOAL-01", "FEN-26", "FEN-28");
     }
 
     /// Enabling fencing makes the failure of the switch worse, but only until the step for FEN-26.

@@ -21,8 +21,8 @@ class FinishedDraftTest {
 
     private record Finished(CheckedDesign result, String text, List<String> tasks) {
 
-        static Finished draft(String name) throws IOException {
-            Design draft = DraftCase.read(name);
+        static Finished draft(String name, String... replacements) throws IOException {
+            Design draft = DraftCase.read(name, replacements);
             Plan plan = Advise.goals(draft);
             String text = plan.steps().stream().flatMap(step -> step.lines().stream()).map(Proposal.Line::text)
                     .collect(Collectors.joining("\n"));
@@ -75,7 +75,8 @@ class FinishedDraftTest {
 
     @Test
     void aPduFencesThePeersOfTheNodeThatNeedsIt() throws IOException {
-        Facts facts = Finished.draft("remote-nodes-on-one-pdu").facts();
+        String bmc = "controller: {address: \"10.7.9.{n+20}\", port: {network: oob, through: tor}}, ";
+        Facts facts = Finished.draft("remote-nodes-on-one-pdu", bmc, "").facts();
 
         assertThat(facts.nodes().all())
                 .allMatch(node -> facts.fencing().covering(node.name()).anyMatch(device -> device.agent() == FenceAgent.OUTLET));

@@ -16,12 +16,13 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 
 /// Applies the fix of a finding. The findings about an object in the chain of causes come first.
 ///
 /// @param includesChoices false: only the fixes that need no decision, of errors and of findings about the chain
-record FixFinding(boolean includesChoices) implements Cure {
+public record FixFinding(boolean includesChoices) implements Cure {
 
     private static final int MOST_FIXES = 6;
 
@@ -62,6 +63,12 @@ record FixFinding(boolean includesChoices) implements Cure {
         return Stream.concat(links, members).collect(Collectors.toSet());
     }
 
+    /// Marks a choice as assumed, because the owner has not made it.
+    public static Edit edit(Finding finding, Fix fix) {
+        List<Assumed> choice = fix.choice() ? List.of(new Assumed("choice for " + finding.rule(), fix.label())) : List.of();
+        return Edit.of(fix.label(), fix.edit()::apply).assuming(fix.edit().assumed()).assuming(choice);
+    }
+
     /// A later choice that changes the hardware assumes that the drawing is wrong, which only the owner knows.
     static Optional<Candidate> candidate(Trouble trouble, Finding finding, Fix fix) {
         Topology before = trouble.topology();
@@ -70,8 +77,7 @@ record FixFinding(boolean includesChoices) implements Cure {
         if (after.equals(before) || (changesHardware && !fix.equals(finding.fixes().getFirst()))) {
             return Optional.empty();
         }
-        Edit edit = Edit.of(fix.label(), fix.edit()::apply).assuming(fix.edit().assumed());
-        return Optional.of(new Candidate(edit, finding.subjects().stream().findFirst(),
+        return Optional.of(new Candidate(edit(finding, fix), finding.subjects().stream().findFirst(),
                 changesHardware ? Candidate.Effort.RECABLING : Candidate.Effort.CONFIGURATION));
     }
 }

@@ -23,6 +23,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.simulate.fencing.FencingBuilder;
+import org.quorate.text.Names;
 
 /// The fixes that change the targets of fence devices and the fencing levels.
 public final class FenceRemedy {
@@ -86,7 +87,7 @@ public final class FenceRemedy {
     }
 
     /// What would cover a node: a device that takes further names, or a new device like one that works on a management
-    /// controller, where the address of the node's own controller is known.
+    /// controller, where the address of the node's own controller is known, or else its outlets.
     public static List<Edit> cover(Facts facts, Node node) {
         Stream<Edit> lists = facts.fencing().devices().stream().filter(device -> device.enabled() && takesNames(device, node))
                 .flatMap(device -> TargetRemedy.add(device, node.name()).stream()).map(edit -> edit.completed(FencingBuilder::complete));
@@ -97,15 +98,28 @@ public final class FenceRemedy {
                 .filter(device -> Stream.of("username", "login").anyMatch(name -> NvSet.names(device.primitive().instanceAttributes(), name)))
                 .limit(1)
                 .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, withOutlets(facts, node, copy(device, node, ip)))));
-        return Stream.concat(copies, lists).toList();
+        List<Edit> edits = Stream.concat(copies, lists).toList();
+        return edits.isEmpty() && hasFencingPdus(facts, node) ? List.of(mapOutlets(facts, node)) : edits;
     }
 
-    /// A node also gets PDU fencing if all its outlets are known, and each of its PDUs already fences other nodes.
-    private static Edit withOutlets(Facts facts, Node node, Edit copy) {
+    private static Edit mapOutlets(Facts facts, Node node) {
+        Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
+        List<String> outlets = Outlets.pdusOf(host, facts.topology()).stream()
+                .map(pdu -> "outlet %s of %s".formatted(String.join(", ", Outlets.on(pdu, host)), pdu.name())).toList();
+        return Edit.of("Map %s to %s".formatted(node.name(), Names.listed(outlets)),
+                design -> new FencingBuilder(design).addOutlets(List.of(node)).build());
+    }
+
+    /// Whether all outlets of a node are known, and each of its PDUs already fences other nodes.
+    private static boolean hasFencingPdus(Facts facts, Node node) {
         List<Pdu> pdus = facts.topology().find(node.machine(), Host.class).map(host -> Outlets.pdusOf(host, facts.topology())).orElse(List.of());
         List<Pdu> fencing = facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() == FenceAgent.OUTLET)
                 .flatMap(device -> facts.fencePaths().wiring().pdu(device).stream()).toList();
-        return pdus.isEmpty() || !fencing.containsAll(pdus) ? copy : Edit.of(copy.label() + ", and a level for its PDUs",
+        return !pdus.isEmpty() && fencing.containsAll(pdus);
+    }
+
+    private static Edit withOutlets(Facts facts, Node node, Edit copy) {
+        return !hasFencingPdus(facts, node) ? copy : Edit.of(copy.label() + ", and a level for its PDUs",
                 design -> new FencingBuilder(copy.apply(design)).addOutlets(List.of(node)).build());
     }
 

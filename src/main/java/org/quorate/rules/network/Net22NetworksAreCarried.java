@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
@@ -19,9 +20,11 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -66,7 +69,7 @@ final class Net22NetworksAreCarried extends BuiltInRule {
                 Names.listed(ports.stream().map(port -> port.owner().name()).toList(), NAMED), Count.form(ports.size(), "is", "are"),
                 first.network().name(), first.device().name()),
                 Stream.concat(ports.stream().map(port -> port.owner().id()), Stream.of(first.device().id(), first.network().id())).toList())
-                .withCase("port");
+                .withCase("port").choice(carrying(first.device(), List.of(first.network())));
     }
 
     private static Problem ofTransit(Facts facts, ElementId id, List<Flow> flows) {
@@ -76,11 +79,26 @@ final class Net22NetworksAreCarried extends BuiltInRule {
                     id)
                     .withCase("direct");
         }
-        List<String> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())
+        List<Network> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())
                 .flatMap(path -> path.to().network().filter(network -> !carries(part, network)).or(path.from()::network).stream())
-                .distinct().flatMap(network -> facts.topology().find(network).stream()).map(Element::name).toList();
-        return Problem.of("%s does not carry %s %s, and no other path exists.".formatted(part.name(),
-                Count.form(networks.size(), "network", "networks"), Names.listed(networks, NAMED)), id).withCase("transit");
+                .distinct().flatMap(network -> facts.topology().find(network, Network.class).stream()).toList();
+        Problem problem = Problem.of("%s does not carry %s, and no other path exists.".formatted(part.name(), named(networks)), id)
+                .withCase("transit");
+        List<Network> missing = networks.stream().filter(network -> !carries(part, network.id())).toList();
+        return missing.isEmpty() || !(part instanceof Switch || part instanceof SiteLink) ? problem : problem.choice(carrying(part, missing));
+    }
+
+    private static String named(List<Network> networks) {
+        return Count.form(networks.size(), "network ", "networks ") + Names.listed(networks.stream().map(Network::name).toList(), NAMED);
+    }
+
+    /// This is never automatic, because the administrator must also configure the equipment.
+    private static Edit carrying(Element part, List<Network> networks) {
+        String label = "Add %s to %s".formatted(named(networks), part.name());
+        UnaryOperator<List<ElementId>> added = old -> Stream.concat(old.stream(), networks.stream().map(Network::id)).distinct().toList();
+        return part instanceof Switch ? Remedy.change(label, part.id(), Switch.class, each -> each.withNetworks(added.apply(each.networks())))
+                : Remedy.change(label, part.id(), SiteLink.class,
+                        link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), added.apply(link.networks())));
     }
 
     private static boolean carries(Element part, ElementId network) {
