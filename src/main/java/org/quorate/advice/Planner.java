@@ -36,6 +36,7 @@ record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search sear
         skipped.forEach(weakness -> settled.addAll(weakness.keys()));
         List<Proposal> proposals = new ArrayList<>();
         CheckedDesign current = start;
+        NeedlessPurchases purchases = new NeedlessPurchases(aim, start);
         Set<Object> retried = new HashSet<>();
         List<Weakness> open = aim.weaknesses(current, settled);
         while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
@@ -43,8 +44,9 @@ record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search sear
             Proposal proposal = search.cure(next, current);
             proposals.add(proposal);
             settled.addAll(proposal.weakness().keys());
-            if (proposal instanceof Advice advice) {
-                current = advice.after();
+            if (proposal instanceof Advice) {
+                proposals = new ArrayList<>(purchases.removedFrom(proposals));
+                current = Plan.adviceIn(proposals).getLast().after();
                 Set<Object> left =
                         aim.weaknesses(current, Set.of()).stream().flatMap(each -> each.keys().stream()).collect(Collectors.toSet());
                 proposals.removeIf(each -> each instanceof NoAdvice && Collections.disjoint(each.weakness().keys(), left));
@@ -61,7 +63,7 @@ record Planner(Aim aim, CheckedDesign start, List<Weakness> skipped, Search sear
             }
             progress.accept(new Plan(List.copyOf(proposals), open.isEmpty()));
         }
-        return new Plan(proposals, open.isEmpty());
+        return new Plan(proposals.stream().map(purchases::explained).toList(), open.isEmpty());
     }
 
     /// Returns the searches that found nothing, but may succeed on the design that later steps have left.

@@ -22,6 +22,10 @@ public record Promise(String remarks, List<GoalCell> metGoals, List<GoalCell> un
     /// @param trial as the miss of a goal without any downtime, so that it can be explained
     public record Recovery(GoalMiss trial, long secondsLeft) {}
 
+    Promise adding(String sentence) {
+        return new Promise((remarks + " " + sentence).strip(), metGoals, unknown, conditions, isCertain, tightest);
+    }
+
     public String text() {
         return text(List.of(this), unknown);
     }

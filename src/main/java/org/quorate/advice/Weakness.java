@@ -56,6 +56,12 @@ public final class Weakness {
         return new Weakness(messages(shown) + " " + description, cause, symptoms, shown);
     }
 
+    /// Returns both as one, for a step that cures both.
+    Weakness and(Weakness other) {
+        return new Weakness(description + " " + other.description, cause, Stream.concat(symptoms.stream(), other.symptoms.stream()).toList(),
+                Stream.concat(errors.stream(), other.errors.stream()).toList());
+    }
+
     private static String messages(List<Finding> errors) {
         List<String> sentences = new ArrayList<>();
         for (List<Finding> sameRule : Groups.of(errors, Finding::rule)) {

@@ -1,0 +1,170 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.export.change.StorageKind;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.Port;
+import org.quorate.model.Ports;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.PowerSupply;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Groups;
+
+/// Takes new hardware out of a design again, with what exists only for it.
+///
+/// @param before the design before the step that buys it
+record Purchase(List<ElementId> ids, Topology before) {
+
+    /// Each kind comes before those that only serve it.
+    private static final List<Class<? extends Element>> KINDS = List.of(Host.class, SharedStorage.class, QuorumDevice.class,
+            Switch.class, SiteLink.class, PowerFeed.class, Pdu.class, Rack.class, Site.class);
+    private static final List<String> SBD_PROPERTIES = List.of("stonith-watchdog-timeout", "stonith-timeout");
+
+    /// Several objects of a kind also count as one purchase: two votes can be needless together, although neither is alone.
+    static List<Purchase> between(Topology before, Topology after) {
+        List<Purchase> purchases = new ArrayList<>();
+        for (Class<? extends Element> kind : KINDS) {
+            List<ElementId> added = after.all(kind).map(Element::id).filter(id -> before.find(id).isEmpty()).toList();
+            if (added.size() > 1) {
+                purchases.add(new Purchase(added, before));
+            }
+            added.reversed().forEach(id -> purchases.add(new Purchase(List.of(id), before)));
+        }
+        return purchases;
+    }
+
+    /// Returns empty if it is gone already, or other hardware would have no place, power or network.
+    Optional<Design> removedFrom(Design design) {
+        Topology full = design.topology();
+        if (!ids.stream().allMatch(full.elements()::contains)) {
+            return Optional.empty();
+        }
+        List<ElementId> gone = new ArrayList<>(ids);
+        full.all(Pdu.class).filter(pdu -> isNew(pdu) && (isAmong(pdu.feed(), ids) || isAmong(pdu.rack(), ids)))
+                .forEach(pdu -> gone.add(pdu.id()));
+        List<Element> unplugged = new ArrayList<>();
+        for (Element object : full.all(Element.class).filter(each -> !gone.contains(each.id())).toList()) {
+            Optional<Element> left = unplugged(object, gone)
+                    .flatMap(each -> isAmong(PlaceTree.place(each), gone) ? movedOut(each, full) : Optional.of(each));
+            if (left.isEmpty()) {
+                return Optional.empty();
+            }
+            unplugged.add(left.get());
+        }
+        Design lean = Edit.put("", unplugged).then(Edit.remove("", gone)).apply(design);
+        boolean losesSbdDisk = ids.stream().flatMap(id -> full.find(id, SharedStorage.class).stream())
+                .flatMap(storage -> storage.luns().stream()).anyMatch(lun -> sbdDisks(full).stream().anyMatch(lun::holds));
+        return Optional.of(withFormerQuorum(losesSbdDisk ? withFormerSbd(lean) : lean, full));
+    }
+
+    /// Removes the cords and cables that lead to the purchase. If one of them was only moved there, the former ones return.
+    private Optional<Element> unplugged(Element object, List<ElementId> gone) {
+        Element left = object;
+        if (object instanceof Equipment device && device.supplies().stream().anyMatch(cord -> isAmong(cord.source(), gone))) {
+            List<PowerSupply> cords = device.supplies().stream().filter(cord -> !isAmong(cord.source(), gone)).toList();
+            List<PowerSupply> former = before.find(device.id(), Equipment.class).map(Equipment::supplies).orElse(List.of());
+            if (cords.isEmpty() && former.isEmpty()) {
+                return Optional.empty();
+            }
+            left = device.withSupplies(cords.size() < former.size() ? former : cords);
+        }
+        List<Port> cables = Ports.of(object).stream().filter(port -> !isAmong(port.through(), gone)).toList();
+        if (cables.size() < Ports.of(object).size()) {
+            List<Port> former = before.find(object.id()).map(Ports::of).orElse(List.of());
+            if (cables.isEmpty() && former.isEmpty()) {
+                return Optional.empty();
+            }
+            left = Ports.with(left, cables.size() < former.size() ? former : cables);
+        }
+        return Optional.of(left);
+    }
+
+    /// An old object returns to its former place, and a new one gets a rack that the owner has.
+    private Optional<Element> movedOut(Element object, Topology full) {
+        Optional<ElementId> place = before.find(object.id()).map(PlaceTree::place)
+                .orElseGet(() -> full.find(PlaceTree.place(object), Rack.class).flatMap(this::formerRackBeside));
+        return switch (object) {
+            case Equipment device when place.isPresent() -> Optional.of(device.withPlace(place));
+            case QuorumDevice device when place.isPresent() -> Optional.of(device.withPlace(place));
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<ElementId> formerRackBeside(Rack bought) {
+        return before.all(Rack.class).filter(rack -> rack.site().equals(bought.site())).map(Rack::id).findFirst();
+    }
+
+    /// SBD needs all of its disks, so one of them takes the whole setup with it.
+    private Design withFormerSbd(Design design) {
+        Topology topology = design.topology();
+        List<String> disks = sbdDisks(topology).stream().filter(disk -> !sbdDisks(before).contains(disk)).toList();
+        List<Element> setup = new ArrayList<>();
+        Facts.of(topology).fencing().devices().stream().filter(device -> device.agent() == FenceAgent.SBD)
+                .forEach(device -> setup.add(device.primitive()));
+        List<Element> restored = new ArrayList<>(setup.stream().flatMap(device -> before.find(device.id()).stream()).toList());
+        for (SharedStorage storage : topology.all(SharedStorage.class).toList()) {
+            restored.add(storage.withLuns(storage.luns().stream().filter(lun -> disks.stream().noneMatch(lun::holds)).toList()));
+            if (StorageKind.of(storage, topology) == StorageKind.SBD_TARGET) {
+                setup.add(storage);
+            }
+        }
+        if (before.cluster().sbd().isEmpty()) {
+            topology.all(Host.class)
+                    .forEach(host -> restored.add(host.withWatchdog(before.find(host.id(), Host.class).flatMap(Host::watchdog))));
+        }
+        Design lean = withoutNew(setup, Edit.put("", restored).apply(design));
+        for (String property : SBD_PROPERTIES) {
+            lean = Changes.property(lean, property, before.cluster().property(property));
+        }
+        List<FencingLevel> onlyLevels = Groups.of(lean.topology().all(FencingLevel.class).toList(), FencingLevel::target).stream()
+                .filter(levels -> levels.size() == 1 && levels.getFirst().devices().size() == 1).map(List::getFirst).toList();
+        return Changes.cluster(withoutNew(onlyLevels, lean), cluster -> cluster.withSbd(before.cluster().sbd()));
+    }
+
+    /// A third node and a quorum device have each replaced `two_node`.
+    private Design withFormerQuorum(Design lean, Topology full) {
+        boolean isPairAgain = voters(lean.topology()) == 2 && voters(full) > 2;
+        return isPairAgain ? Changes.quorumOption(lean, "two_node", Optional.ofNullable(before.cluster().corosync().quorum().get("two_node")))
+                : lean;
+    }
+
+    private static long voters(Topology topology) {
+        return topology.all(ClusterNode.class).count() + topology.all(QuorumDevice.class).count();
+    }
+
+    private Design withoutNew(List<? extends Element> objects, Design design) {
+        return Edit.remove("", objects.stream().filter(this::isNew).map(Element::id).toList()).apply(design);
+    }
+
+    private boolean isNew(Element object) {
+        return before.find(object.id()).isEmpty();
+    }
+
+    private static boolean isAmong(Optional<ElementId> id, List<ElementId> ids) {
+        return id.filter(ids::contains).isPresent();
+    }
+
+    private static List<String> sbdDisks(Topology topology) {
+        return topology.cluster().sbd().map(sbd -> sbd.disks()).orElse(List.of());
+    }
+}

@@ -1,0 +1,84 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.ProofSize;
+import org.quorate.advice.cure.DraftCase;
+import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Topology;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.safety.CheckedDesign;
+
+/// Without any one purchase of a finished plan, a goal is missed or becomes conditional, or a new error or warning appears.
+class NeededPurchasesLawTest {
+
+    @Test
+    void holdsForSomeDrafts() {
+        assertLaw(3);
+    }
+
+    @Test
+    @Tag("full")
+    void holdsForManyDrafts() {
+        assertLaw(2 * ProofSize.CURRENT.of(6));
+    }
+
+    @Test
+    void twoRoomsGetNoServer() throws IOException {
+        Plan plan = Advise.goals(DraftCase.read("two-plus-one"));
+
+        assertThat(needless(plan)).isEmpty();
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+        assertThat(String.join(" ", plan.remarks())).contains("1 qnetd host", "Assumed qnetd host").doesNotContain("2 servers", "n4", "n5", "10.1.9.4");
+        FirstDraftLawTest.assertAppliesProvedDesign(plan, plan.advice().getFirst().before().design());
+    }
+
+    private static void assertLaw(int seeds) {
+        List<String> needless = new ArrayList<>();
+        for (int seed = 0; seed < seeds; seed++) {
+            for (Design draft : List.of(FirstDraft.of(seed).design(), FirstDraft.inTwoRooms(seed))) {
+                for (String purchase : needless(Advise.goals(draft))) {
+                    needless.add("seed %d: %s".formatted(seed, purchase));
+                }
+            }
+        }
+        assertThat(needless).isEmpty();
+    }
+
+    private static List<String> needless(Plan plan) {
+        if (plan.advice().isEmpty()) {
+            return List.of();
+        }
+        CheckedDesign finished = plan.advice().getLast().after();
+        Topology bought = finished.design().topology();
+        List<String> needless = new ArrayList<>();
+        for (Purchase purchase : Purchase.between(plan.advice().getFirst().before().design().topology(), bought)) {
+            if (purchase.removedFrom(finished.design()).filter(lean -> faults(finished).containsAll(faults(finished.after(lean))))
+                    .isPresent()) {
+                List<Element> objects = purchase.ids().stream().flatMap(id -> bought.find(id).stream()).toList();
+                needless.add(objects.getFirst().getClass().getSimpleName() + objects.stream().map(Element::name).toList());
+            }
+        }
+        return needless;
+    }
+
+    private static Set<Object> faults(CheckedDesign design) {
+        Stream<Object> findings = design.findings().stream().filter(each -> each.severity() != Severity.INFO).map(each -> each.id());
+        Stream<Object> misses = design.goals().misses().stream().map(miss -> new GoalSymptom(miss).key());
+        Stream<Object> doubts = design.goals().cells().stream().filter(cell -> cell.verdict().isPresent() && !cell.isPromised())
+                .map(cell -> List.of(cell.service().name(), cell.kind()));
+        Stream<Object> conditions = design.goals().cells().stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen)
+                .map(each -> List.of(each.fact(), each.part()));
+        return Stream.of(findings, misses, doubts, conditions).flatMap(each -> each).collect(Collectors.toSet());
+    }
+}
