@@ -118,9 +118,10 @@ final class NeedlessPurchases {
         boolean isExplained = timeSavers.keySet().stream().anyMatch(group -> group.containsAll(purchase.ids()));
         if (!isExplained && misses.stream().allMatch(NeedlessPurchases::isOnlySlow)) {
             List<String> names = purchase.ids().stream().flatMap(id -> full.design().topology().find(id).stream()).map(Element::name).toList();
-            timeSavers.put(purchase.ids(), "Only the time limit requires %s: the longest recovery takes %d s instead of %d s.".formatted(
-                    Names.listed(names), longest(worse.stream().flatMap(change -> change.old().stream())),
-                    longest(worse.stream().map(CellChange::now))));
+            long without = longest(worse.stream().map(CellChange::now));
+            long with = longest(worse.stream().flatMap(change -> change.old().stream()));
+            timeSavers.put(purchase.ids(), "Only the time limit requires %s: the longest outage is %d s without this purchase, and %d s with it."
+                    .formatted(Names.listed(names), without, with));
         }
     }
 

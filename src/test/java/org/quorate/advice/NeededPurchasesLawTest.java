@@ -15,6 +15,10 @@ import org.quorate.advice.cure.DraftCase;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Host;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -39,8 +43,41 @@ class NeededPurchasesLawTest {
 
         assertThat(needless(plan)).isEmpty();
         assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
-        assertThat(String.join(" ", plan.remarks())).contains("1 qnetd host", "Assumed qnetd host").doesNotContain("2 servers", "n4", "n5", "10.1.9.4");
+        assertThat(String.join(" ", plan.remarks())).contains("1 qnetd host", "Assumed qnetd host").doesNotContain("2 servers", "n4", "n5", "10.1.9.4", "time limit");
         FirstDraftLawTest.assertAppliesProvedDesign(plan, plan.advice().getFirst().before().design());
+        assertSbdGoesWithItsTarget(plan.advice().getFirst().before().design(), plan.advice().getLast().after().design());
+    }
+
+    private static void assertSbdGoesWithItsTarget(Design draft, Design finished) {
+        ElementId target = finished.topology().named(SharedStorage.class, "sbd-target").orElseThrow().id();
+
+        Topology lean = new Purchase(List.of(target), draft.topology()).removedFrom(finished).orElseThrow().topology();
+
+        assertThat(lean.cluster().sbd()).isEmpty();
+        assertThat(lean.cluster().properties()).isEqualTo(draft.topology().cluster().properties());
+        assertThat(lean.fenceDevices()).hasSameSizeAs(draft.topology().fenceDevices().toList());
+        assertThat(lean.all(FencingLevel.class)).hasSameSizeAs(draft.topology().all(FencingLevel.class).toList());
+        assertThat(lean.all(Host.class)).allMatch(host -> host.watchdog().isEmpty());
+        assertThat(lean.all(SharedStorage.class).flatMap(storage -> storage.luns().stream())).singleElement();
+    }
+
+    @Test
+    void aFarmGetsNoRackAndNoSbd() throws IOException {
+        Plan plan = Advise.goals(DraftCase.read("render-farm"));
+
+        assertThat(needless(plan)).isEmpty();
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+        assertThat(plan.isUnsafe()).isFalse();
+        assertThat(plan.summary().orElse("") + plan.remarks()).contains("1 server", "1 power feed")
+                .doesNotContain("1 rack", "SBD", "iSCSI", "watchdog");
+    }
+
+    @Test
+    void aPurchaseThatServesOnlyATimeLimitSaysSo() throws IOException {
+        Plan plan = Advise.goals(DraftCase.read("slow-without-second-feed"));
+
+        assertThat(String.join(" ", plan.remarks())).containsOnlyOnce("Only the time limit requires feed-b")
+                .containsPattern("the longest outage is 1\\d\\d s without this purchase, and 0 s with it");
     }
 
     private static void assertLaw(int seeds) {

@@ -158,7 +158,7 @@ class SbdAdviceTest {
         assertDiskIsLastLevel(result.facts());
         assertThat(disks).extracting(SharedStorage::place).hasSize(3).isEqualTo(sites);
         assertThat(disks.getFirst().luns().getFirst().witness()).isEqualTo(sites.getLast());
-        assertThat(topology.quorumDevice().orElseThrow().place()).isEqualTo(sites.getLast());
+        assertThat(topology.quorumDevice()).as("the disks break the tie between two nodes").isEmpty();
         assertThat(disks.getLast().supplies()).isNotEmpty();
         assertThat(topology.all(Host.class)).allMatch(host -> !Ports.on(host, ElementId.of("iscsi")).isEmpty());
         assertThat(result.goals().cells()).allMatch(cell -> cell.requirement().isEmpty() || cell.is(GoalVerdict.MET));
