@@ -257,8 +257,9 @@ properties.stonith-max-attempts:
   source: Pacemaker Explained, Cluster Options
 
 properties.stonith-timeout:
-  excuses: [set 900, set 1 in cloud]
-  why: Successful fencing does not wait for the timeout. The cloud device has its own.
+  excuses: [set 900, set 1 in cloud, omit in lms sites]
+  why: Successful fencing does not wait for the timeout. The cloud device has its own. Pacemaker adds a fifth to the default, which
+    then covers the 70 s wait for a watchdog; FEN-55 warns of the thin margin.
   source: Pacemaker, daemons/fenced/fenced_remote.c
 
 properties.stonith-watchdog-timeout:
@@ -277,10 +278,9 @@ properties.fencing-max-attempts:
   source: Pacemaker Explained, Cluster Options
 
 properties.fencing-timeout:
-  excuses: [set 900, set 1 in cloud lms sites watchdog]
-  why: Successful fencing does not wait for the timeout. The cloud device has its own, and current Pacemaker raises the timeout to the
-    wait for a watchdog.
-  source: Pacemaker, daemons/fenced/fenced_remote.c (valid_fencing_timeout)
+  excuses: [set 900, set 1 in cloud]
+  why: Successful fencing does not wait for the timeout. The cloud device has its own.
+  source: Pacemaker, daemons/fenced/fenced_remote.c
 
 properties.fencing-watchdog-timeout:
   excuses: [set 900 in libvirt sbd-disk vcenter]
