@@ -84,7 +84,8 @@ public final class Advisor {
         CheckedDesign start = fresh.get();
         List<Advice> repairs = Repairs.of(checker, start, skipped);
         Planner.Search search =
-                (weakness, current) -> Repairs.unlessWorkaround(new AdviceSearch(aim, weakness, start, current, checker.rules()).run());
+                (weakness, current) -> Repairs.unlessWorkaround(new AdviceSearch(aim, weakness, start, current, checker.rules()).run(),
+                        current);
         Planner planner = new Planner(aim, repairs.isEmpty() ? start : repairs.getLast().after(), skipped, search);
         return ClosingSteps.addedTo(joined(repairs, planner.plan(part -> progress.accept(joined(repairs, part)))), checker, skipped);
     }

@@ -70,7 +70,8 @@ final class Repairs {
     private static Advice withCuredSymptoms(Advice step) {
         Aim aim = new GoalAim();
         List<Weakness> left = aim.weaknesses(step.after(), Set.of());
-        List<Weakness> cured = aim.weaknesses(step.before(), Set.of()).stream().filter(each -> left.stream().noneMatch(each::overlaps)).toList();
+        List<Weakness> cured = aim.weaknesses(step.before(), Set.of()).stream().filter(each -> left.stream().noneMatch(each::overlaps))
+                .toList();
         if (cured.isEmpty()) {
             return step;
         }
@@ -86,16 +87,17 @@ final class Repairs {
                 || (!error.has(Trait.FENCING_METHOD) && error.subjects().stream().limit(1).anyMatch(devices::contains)));
     }
 
-    /// Replaces advice that adds hardware or a fencing method, and leaves a mistake in an object of its chain of causes.
-    static Proposal unlessWorkaround(Proposal proposal) {
-        if (!(proposal instanceof Advice advice) || (advice.price().purchases().isEmpty() && !addsFencing(advice))) {
+    /// Names the mistakes in the chain of causes of a weakness, instead of a search without result, or of advice that leaves them and adds
+    /// hardware or a fencing method.
+    static Proposal unlessWorkaround(Proposal proposal, CheckedDesign current) {
+        if (proposal instanceof Advice advice && advice.price().purchases().isEmpty() && !addsFencing(advice)) {
             return proposal;
         }
-        List<ElementId> involved = involved(advice.weakness().cause(), advice.before().facts());
-        List<String> staying = mistakes(advice.before()).filter(error -> !Collections.disjoint(error.subjects(), involved))
-                .filter(error -> ErrorAim.remains(error, advice.after()))
+        List<ElementId> involved = involved(proposal.weakness().cause(), current.facts());
+        List<String> staying = mistakes(current).filter(error -> !Collections.disjoint(error.subjects(), involved))
+                .filter(error -> !(proposal instanceof Advice advice) || ErrorAim.remains(error, advice.after()))
                 .map(error -> "First correct the error %s: %s".formatted(error.rule(), error.message())).toList();
-        return staying.isEmpty() ? advice : new NoAdvice(advice.weakness(), staying);
+        return staying.isEmpty() ? proposal : new NoAdvice(proposal.weakness(), staying);
     }
 
     /// Returns the objects of a chain, and the devices of a node that cannot be fenced.

@@ -41,6 +41,14 @@ class RepairsTest {
     }
 
     @Test
+    void aShortTimeoutIsRaisedWithoutSbd() throws IOException {
+        Plan plan = Advise.goals(DraftCase.read("expected-votes", "corosync: {quorum: {expected_votes: 5}}",
+                "properties: {stonith-timeout: 1}"));
+
+        assertThat(plan.advice()).flatExtracting(Advice::changes).containsExactly("Set stonith-timeout=64s");
+    }
+
+    @Test
     void aSkippedRepairIsNotWorkedAround() throws IOException {
         Advisor advisor = Advise.advisor(DraftCase.read("missing-vlan"));
 
@@ -49,7 +57,8 @@ class RepairsTest {
 
     @Test
     void anErrorWithoutAFixIsNamedAndNotWorkedAround() throws IOException {
-        Plan plan = Advise.goals(DraftCase.read("unfenced-and-full", "lanplus: 1,", "lanplus: 1, power_timeout: soon,", "utilization: {cpu: 8}}\n  prop",
+        Plan plan = Advise.goals(DraftCase.read("unfenced-and-full", "lanplus: 1,", "lanplus: 1, power_timeout: soon,",
+                "utilization: {cpu: 8}}\n  prop",
                 "utilization: {cpu: 16}}\n  prop"));
 
         assertThat(purchases(plan)).isEmpty();

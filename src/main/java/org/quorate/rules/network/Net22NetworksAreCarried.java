@@ -85,7 +85,8 @@ final class Net22NetworksAreCarried extends BuiltInRule {
         Problem problem = Problem.of("%s does not carry %s, and no other path exists.".formatted(part.name(), named(networks)), id)
                 .withCase("transit");
         List<Network> missing = networks.stream().filter(network -> !carries(part, network.id())).toList();
-        return missing.isEmpty() || !(part instanceof Switch || part instanceof SiteLink) ? problem : problem.choice(carrying(part, missing));
+        return missing.isEmpty() || !(part instanceof Switch || part instanceof SiteLink) ? problem : problem.choice(carrying(part,
+                missing));
     }
 
     private static String named(List<Network> networks) {
@@ -96,9 +97,11 @@ final class Net22NetworksAreCarried extends BuiltInRule {
     private static Edit carrying(Element part, List<Network> networks) {
         String label = "Add %s to %s".formatted(named(networks), part.name());
         UnaryOperator<List<ElementId>> added = old -> Stream.concat(old.stream(), networks.stream().map(Network::id)).distinct().toList();
-        return part instanceof Switch ? Remedy.change(label, part.id(), Switch.class, each -> each.withNetworks(added.apply(each.networks())))
+        return part instanceof Switch ? Remedy.change(label, part.id(), Switch.class, each -> each.withNetworks(added.apply(each
+                .networks())))
                 : Remedy.change(label, part.id(), SiteLink.class,
-                        link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), added.apply(link.networks())));
+                        link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), added.apply(link
+                                .networks())));
     }
 
     private static boolean carries(Element part, ElementId network) {

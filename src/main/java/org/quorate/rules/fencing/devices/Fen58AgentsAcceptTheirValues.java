@@ -6,13 +6,17 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceValues;
+import org.quorate.analysis.WatchdogWait.ShortTimeout;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 
 final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
+
+    private static final long USUAL_TIMEOUT_MILLIS = 60_000;
 
     Fen58AgentsAcceptTheirValues() {
         super(declare("FEN-58").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).goalImpact(GoalImpact.SIMULATED));
@@ -41,6 +45,13 @@ final class Fen58AgentsAcceptTheirValues extends BuiltInRule {
         FenceAgentTimes times = FenceAgentTimes.of(facts, device);
         return times.waitParameter().filter(_ -> times.step().timesOut())
                 .map(parameter -> Problem.of("%s %s.".formatted(device.name(), times.step().comparison()), device.primitive().id())
-                        .at(parameter).withCase("long-wait"));
+                        .at(parameter).withCase("long-wait"))
+                .map(problem -> longerTimeout(facts, device, times).map(problem::choice).orElse(problem));
+    }
+
+    /// Leaves the usual time for the fencing itself, besides the waits.
+    private static Optional<Edit> longerTimeout(Facts facts, FenceDevice device, FenceAgentTimes times) {
+        ShortTimeout timeout = ShortTimeout.of(facts, device, times.step().duration() + USUAL_TIMEOUT_MILLIS);
+        return timeout.limit().option().equals(times.step().option()) ? Optional.of(timeout.raising()) : Optional.empty();
     }
 }

@@ -32,6 +32,7 @@ class Fen58AgentsAcceptTheirValuesTest {
     void aDelayBeyondTheTimeout() {
         RuleVerdict.of(rule, device().param("f", "delay", "90"))
                 .finds(on("f").ofCase("long-wait").at("delay").stating("94s", "60s"));
+        RuleVerdict.of(rule, device().param("f", "delay", "90")).everyFixRemoves();
         RuleVerdict.of(rule, device().param("f", "delay", "90").property("stonith-timeout", "150")).findsNothing();
     }
 
