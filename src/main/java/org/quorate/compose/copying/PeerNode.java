@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Locations;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.compose.Draft;
@@ -134,7 +135,7 @@ public final class PeerNode {
             boolean mayMove = before.locations().allowed(old).size() > 1 || pinned.stream().anyMatch(each -> each.id().equals(old.id()));
             if (isWanted && !isAllowed && mayMove) {
                 Optional<Edit> admission = new Admission(facts, resource).adding(List.of(node));
-                design = admission.isPresent() ? admission.get().apply(design) : design;
+                design = admission.isPresent() ? withScoreOfPeer(admission.get().apply(design), old, node) : design;
             } else if (!isWanted && isAllowed) {
                 design = Edit.put("", ban(old, node, fresh)).apply(design);
             }
@@ -143,6 +144,18 @@ public final class PeerNode {
             }
         }
         return design;
+    }
+
+    /// INFINITY for the only node of a resource was no preference. With a lower score for the new node, the resource would fail back.
+    private Design withScoreOfPeer(Design design, Resource resource, Node node) {
+        Locations locations = original.facts().locations();
+        if (locations.allowed(resource).size() > 1 || locations.score(resource, peer).orElse(0) < Score.LIMIT) {
+            return design;
+        }
+        return Edit.put("", design.topology().all(LocationConstraint.class)
+                .filter(each -> each.resources().contains(resource.name()) && each.place() instanceof LocationConstraint.OnNode on
+                        && on.node().equals(node.name()))
+                .map(each -> each.withPlace(new LocationConstraint.OnNode(node.name(), Score.INFINITY))).toList()).apply(design);
     }
 
     private LocationConstraint ban(Resource resource, Node node, Fresh fresh) {
