@@ -7,6 +7,7 @@ import org.quorate.export.change.HardwareChanges;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
 
 /// Estimates what the hardware of a change costs. The search asks for each candidate, so it compares only totals.
@@ -37,8 +38,19 @@ final class NeededHardware {
                 + SBD_DISK_WEIGHT * needed.added(NeededHardware::sbdDisks) + needed.addedMemory() / MIB_PER_WEIGHT;
     }
 
+    /// A server that only runs qnetd is small.
     private long added(HardwareKind kind) {
-        return added(kind::count);
+        return switch (kind) {
+            case HOST -> Math.max(0, added(kind::count) - qnetdServers(before, after));
+            case QNETD_HOST -> added(kind::count) + qnetdServers(before, after);
+            default -> added(kind::count);
+        };
+    }
+
+    /// Counts the new hosts that are the place of a quorum device.
+    static long qnetdServers(Topology before, Topology after) {
+        return after.all(QuorumDevice.class).flatMap(device -> after.find(device.place(), Host.class).stream())
+                .filter(host -> before.find(host.id()).isEmpty()).count();
     }
 
     private long added(ToLongFunction<Topology> count) {

@@ -52,7 +52,8 @@ class CaseAdviceTest {
         Advice advice = Advise.first(read("advice/clients-behind-one-site"));
 
         assertThat(advice.text()).contains("kiel its own gateway");
-        assertThat(advice.price().purchases()).contains("1 gateway").noneMatch(each -> each.contains("switch"));
+        assertThat(advice.price().purchases()).contains("1 gateway", "1 switch");
+        assertThat(advice.text()).as("only the qnetd host needs a switch").contains("Add the switch sw-site1 in site1");
     }
 
     @Test
@@ -94,8 +95,10 @@ class CaseAdviceTest {
         Plan goals = advisor.forGoals();
         Advice advice = goals.advice().getFirst();
 
-        assertThat(advice.changes()).containsExactly("Use a separate site as the third place: add a quorum device and enable diskless SBD");
-        assertThat(advice.text()).contains("Buy: 1 site and 1 qnetd host. Required, but built into most servers: 4 watchdogs.",
+        assertThat(advice.changes()).containsExactly(
+                "Use a separate site with new links to engine and bridge as the third place: add a quorum device and enable diskless SBD");
+        assertThat(advice.text()).contains("Buy: 1 site, 1 server, 1 switch, 2 site links and 1 network cable.",
+                "Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
         assertThat(goals.advice().getLast().weakness().errors()).extracting(Finding::rule).containsOnly("DOM-02");

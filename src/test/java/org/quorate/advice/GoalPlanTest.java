@@ -62,7 +62,7 @@ class GoalPlanTest {
 
         assertThat(found.changes()).hasSize(4);
         assertThat(found.isUnsafe()).as("the fourth change cures the failure of the new switch").isFalse();
-        assertThat(found.price().purchases()).containsExactly("1 site", "1 storage array", "1 switch", "2 site links", "1 network cable");
+        assertThat(found.price().purchases()).containsExactly("1 site", "1 storage array", "1 switch", "2 site links", "2 network cables");
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
         assertThat(found.questions()).containsAll(cell.conditions());
         assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b", "array-a");

@@ -67,8 +67,7 @@ final class AddLink implements Cure {
     private static void installSwitches(EditSequence edits, Switch peer) {
         for (PhysicalElement added : edits.added()) {
             if (added instanceof Switch device) {
-                peer.place().filter(_ -> device.place().isEmpty()).ifPresent(place -> edits.move(device, place));
-                edits.powerLike(device.id(), peer);
+                edits.addSpare(device.withPlace(device.place().or(peer::place)), peer);
             }
         }
     }

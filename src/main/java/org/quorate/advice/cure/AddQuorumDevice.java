@@ -1,20 +1,28 @@
 package org.quorate.advice.cure;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Votes;
+import org.quorate.compose.Fresh;
 import org.quorate.compose.drop.PaletteItem;
+import org.quorate.model.DirectCable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Network;
+import org.quorate.model.Ports;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.SbdSetup;
-import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.simulate.goal.cause.CauseChain;
 
 /// Adds a quorum device at a location without cluster nodes.
@@ -23,6 +31,8 @@ import org.quorate.simulate.goal.cause.CauseChain;
 final class AddQuorumDevice implements Cure {
 
     static final String INDEPENDENT = "Install qnetd in a place without cluster nodes, which each node reaches directly.";
+    private static final List<Network.Purpose> PURPOSES =
+            List.of(Network.Purpose.SERVICE, Network.Purpose.CLUSTER, Network.Purpose.MANAGEMENT);
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -60,9 +70,33 @@ final class AddQuorumDevice implements Cure {
         EditSequence edits = new EditSequence(trouble);
         target.ifPresent(each -> edits.apply(Edit.put("", each.added())));
         edits.drop(PaletteItem.QUORUM_DEVICE, target.map(Destination::place));
+        installHost(edits.topology().quorumDevice().orElseThrow(), edits);
         String algorithm = edits.topology().quorumDevice().flatMap(QuorumDevice::algorithm).orElseThrow();
         String place = target.map(Destination::phrase).orElse("a separate location");
         return edits.edit("Add a quorum device (%s) in %s".formatted(algorithm, place));
+    }
+
+    /// Draws the server of a quorum device at the device's place, if the design shows the cables or power of its hosts.
+    static void installHost(QuorumDevice device, EditSequence edits) {
+        if (edits.topology().all(Host.class).allMatch(host -> host.ports().isEmpty() && host.supplies().isEmpty())) {
+            return;
+        }
+        String wanted = device.host().orElse(device.name());
+        Fresh fresh = edits.draft().fresh();
+        String name = edits.topology().named(Host.class, wanted).isEmpty() ? wanted : fresh.wanted(wanted);
+        Host host = Host.named(fresh.id(Host.class, name), name).withPlace(device.place());
+        edits.addServing(host, network(edits.topology()).stream().toList());
+        edits.apply(Edit.of("", design -> Changes.element(design, device.id(), QuorumDevice.class,
+                each -> each.withPlace(Optional.of(host.id())))));
+    }
+
+    /// Returns the network that the fewest hosts lack. That of the clients wins a tie, because Corosync's may be private.
+    private static Optional<ElementId> network(Topology topology) {
+        List<Host> hosts = topology.all(Host.class).filter(host -> !host.ports().isEmpty()).toList();
+        Comparator<Network> best = Comparator.comparingLong((Network network) -> hosts.stream()
+                .filter(host -> Ports.on(host, network.id()).stream().allMatch(port -> DirectCable.isIn(topology, port))).count());
+        return topology.all(Network.class).filter(network -> PURPOSES.contains(network.purpose()))
+                .min(best.thenComparingInt(network -> PURPOSES.indexOf(network.purpose()))).map(Network::id);
     }
 
     /// Returns working places without cluster nodes: one that the design has, and a new one unless that is a site. A cluster in several

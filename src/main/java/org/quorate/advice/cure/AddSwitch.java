@@ -25,14 +25,14 @@ import org.quorate.model.edit.Edit;
 /// Adds a second switch beside one that has failed, with bonds across both or with a second Corosync link.
 final class AddSwitch implements StandardDesign {
 
-    /// @param edit adds the switch with its power, but without cables
+    /// @param edit adds the switch with its power and site link, but without cables
     private record SecondSwitch(Switch device, Edit edit) {
 
         static SecondSwitch of(SwitchLoss loss, List<ElementId> networks, Optional<ElementId> place) {
             Switch device = SwitchPair.copy(loss.trouble().design(), loss.failed(), networks, place);
             EditSequence edits = new EditSequence(loss.trouble());
             edits.apply(Edit.of("", design -> SwitchPair.withSwitch(design, device)));
-            edits.powerLike(device.id(), loss.failed());
+            edits.addSpare(device, loss.failed());
             return new SecondSwitch(device, edits.edit(""));
         }
 
@@ -102,7 +102,7 @@ final class AddSwitch implements StandardDesign {
         return new SwitchPair(loss.failed().id(), id).withSeparatePdus(loss.sharedWith(id, bonded, design));
     }
 
-    /// The devices of that site use the new switch instead of the failed one. Empty: the site has no such device.
+    /// The devices of that site use a switch there instead of the failed one. Empty: the site has no such device.
     private static Optional<Candidate> inOtherSite(SwitchLoss loss, Optional<ElementId> place) {
         Trouble trouble = loss.trouble();
         Places places = new Places(trouble);
@@ -114,6 +114,14 @@ final class AddSwitch implements StandardDesign {
                 .distinct().toList();
         if (Collections.disjoint(networks, loss.all())) {
             return Optional.empty();
+        }
+        Optional<Switch> present = trouble.topology().all(Switch.class).filter(isLocal)
+                .filter(each -> trouble.outage().works(each.id()) && networks.stream().allMatch(each::carries)).findFirst();
+        if (present.isPresent()) {
+            SwitchPair withPresent = new SwitchPair(loss.failed().id(), present.get().id());
+            String label = "Move the cables%s from %s to %s".formatted(places.in(site), loss.failed().name(), present.get().name());
+            return Optional.of(Candidate.of(label, Optional.of(loss.failed().id()), Effort.RECABLING,
+                    design -> withPresent.moved(design, networks, isLocal)));
         }
         SecondSwitch second = SecondSwitch.of(loss, networks, place);
         SwitchPair pair = new SwitchPair(loss.failed().id(), second.device().id());

@@ -9,7 +9,10 @@ import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -44,12 +47,12 @@ record Destination(ElementId place, Optional<ElementId> site, List<PhysicalEleme
                 .findFirst().map(site -> existing(site, trouble)).orElseGet(() -> newSite(false, trouble));
     }
 
-    /// Adds the missing links from each site with cluster nodes. If no link joins those sites, the design does not show site links, and
-    /// new ones would route the whole cluster through this site.
+    /// Adds the missing links from each site with cluster nodes. If the design does not show how those sites are joined, new links
+    /// would route the whole cluster through this site.
     private static Destination linked(ElementId place, String phrase, EditSequence edits, Trouble trouble) {
         Optional<ElementId> own = PlaceTree.of(edits.topology()).site(place);
         List<ElementId> sites = new Places(trouble).clusterSites();
-        boolean showsLinks = trouble.topology().all(SiteLink.class).anyMatch(link -> sites.containsAll(List.of(link.from(), link.to())));
+        boolean showsLinks = showsPathBetween(sites, trouble.topology());
         List<ElementId> unlinked = !showsLinks || own.isEmpty() || sites.contains(own.get()) ? List.of()
                 : sites.stream().filter(other -> !areJoined(own.get(), other, trouble)).toList();
         unlinked.forEach(other -> edits.link(other, own.orElseThrow()));
@@ -57,6 +60,15 @@ record Destination(ElementId place, Optional<ElementId> site, List<PhysicalEleme
                 : " with %s to %s".formatted(Count.form(unlinked.size(), "a new link", "new links"),
                         Names.listed(unlinked.stream().map(trouble::name).toList(), NAMED));
         return new Destination(place, own, edits.added(), phrase + links);
+    }
+
+    /// If only one of the sites has switches, the cables of the other sites lead to it.
+    private static boolean showsPathBetween(List<ElementId> sites, Topology topology) {
+        PlaceTree places = PlaceTree.of(topology);
+        long withSwitches = topology.all(Switch.class).flatMap(each -> places.site(each).stream()).filter(sites::contains).distinct()
+                .count();
+        return withSwitches == 1 || topology.all(SiteLink.class).anyMatch(link -> sites.containsAll(List.of(link.from(), link.to())))
+                || SiteCables.of(topology).all().stream().anyMatch(cable -> sites.containsAll(cable.sites()));
     }
 
     private static boolean areJoined(ElementId one, ElementId other, Trouble trouble) {

@@ -1,41 +1,38 @@
 package org.quorate.advice.cure;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
-import org.quorate.compose.cabling.Replugging;
+import org.quorate.compose.cabling.Installation;
+import org.quorate.compose.cabling.ServingDevice;
+import org.quorate.compose.cabling.Uplinks;
 import org.quorate.compose.drop.Linking;
-import org.quorate.compose.drop.NewFeed;
 import org.quorate.compose.drop.NewMachine;
 import org.quorate.compose.drop.PaletteDrop;
 import org.quorate.compose.drop.PaletteItem;
-import org.quorate.compose.drop.Relocation;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PlaceTree;
-import org.quorate.model.PowerFeed;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerSupply;
-import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.fencing.PowerCords;
 import org.quorate.simulate.fencing.PowerSources;
 
 /// Records edits as a user makes them in the window, each on the result of the last one.
 final class EditSequence {
-
-    private static final int MOST_SUPPLIES = 2;
 
     private final Design start;
     private Draft draft;
@@ -89,92 +86,66 @@ final class EditSequence {
         return site.isEmpty() || other.isEmpty() || site.equals(other);
     }
 
-    /// Drags equipment to another place, and accepts the offer to reconnect it there.
+    /// Moves equipment to another place, and reconnects it there.
     void move(Equipment equipment, ElementId place) {
-        Optional<ElementId> target = Optional.of(place);
-        if (pdus(target).isEmpty()) {
-            replacePdus(equipment, place);
-        }
-        Topology before = topology();
-        accept(Relocation.of(draft.design(), draft.facts(), List.of(equipment.id()), target).choices().getFirst());
-        Replugging.after(before, topology()).ifPresent(this::accept);
-    }
-
-    /// A rack gets as many PDUs as the equipment leaves behind. A site has no PDUs, so the cords go to feeds.
-    private void replacePdus(Equipment equipment, ElementId place) {
-        List<PowerSupply> direct = new ArrayList<>();
-        Set<Pdu> left = new HashSet<>();
-        for (PowerSupply supply : equipment.supplies()) {
-            Optional<Pdu> pdu = topology().find(supply.source(), Pdu.class);
-            pdu.ifPresent(left::add);
-            direct.add(pdu.flatMap(Pdu::feed).map(feed -> new PowerSupply(Optional.of(feed), Optional.empty())).orElse(supply));
-        }
-        if (topology().find(place, Rack.class).isPresent()) {
-            left.forEach(_ -> drop(PaletteItem.PDU, Optional.of(place)));
-        } else if (!left.isEmpty()) {
-            apply(Edit.put("", equipment.withSupplies(direct)));
-        }
+        install(design -> Installation.move(design, design.topology().find(equipment.id(), Equipment.class).orElse(equipment), place));
     }
 
     /// Adds a host without a role beside another one, and returns it.
     Host addHost(String wantedName, Host peer) {
-        ElementId id = accept(NewMachine.beside(draft, peer, wantedName));
-        powerLike(id, peer);
-        return topology().find(id, Host.class).orElseThrow();
+        Offer offer = NewMachine.beside(draft, peer, wantedName);
+        Host host = offer.edit().apply(draft.design()).topology().find(offer.shows().getFirst(), Host.class).orElseThrow();
+        addSpare(host, peer);
+        return topology().find(host.id(), Host.class).orElseThrow();
     }
 
-    /// Plugs new hardware into the sources of its place, if the design shows power. Hardware without power would seem to survive every
-    /// power failure.
-    void power(ElementId equipment, Optional<ElementId> place) {
-        if (topology().all(Equipment.class).anyMatch(each -> !each.supplies().isEmpty())) {
-            sources(place, 1).stream().limit(MOST_SUPPLIES).forEach(source -> link(equipment, source));
+    /// Installs a device that takes over from a peer. If the peer has only one feed, the device also uses another one.
+    void addSpare(Equipment device, Equipment peer) {
+        List<PowerSupply> cords = new ArrayList<>(peer.supplies());
+        PowerSources sources = new PowerSources(draft.facts());
+        if (sources.origins(peer).size() == 1) {
+            sources.independent(peer, _ -> true)
+                    .ifPresent(other -> cords.set(cords.size() - 1, new PowerSupply(Optional.of(other.id()), Optional.empty())));
+        }
+        install(design -> {
+            Design added = Installation.add(design, device, peer.withSupplies(cords));
+            return cords.isEmpty() && !(device instanceof Switch) ? ServingDevice.power(added, device.id()) : added;
+        });
+        assumeAddresses(device.id());
+        if (!(device instanceof SharedStorage) && peer.supplies().stream().anyMatch(supply -> supply.outlet().isPresent())) {
+            PowerCords numbered = new PowerCords(draft.design(), draft.facts()).numberOutlets(equipment(device.id()));
+            apply(Edit.put("", numbered.build().topology().find(device.id()).orElseThrow()).assuming(numbered.assumed()));
         }
     }
 
-    /// Gives new hardware as many power cords as a peer has, unless it has some. The feeds that the peer does not use come first.
-    void powerLike(ElementId id, Equipment peer) {
-        Equipment equipment = equipment(id);
-        List<ElementId> ofPeer = peer.supplies().stream().flatMap(supply -> supply.source().stream()).toList();
-        if (equipment.supplies().isEmpty() && !ofPeer.isEmpty()) {
-            boolean sharesSources = equipment.place().equals(peer.place()) && presentSources(peer.place()).isEmpty();
-            List<ElementId> sources =
-                    new ArrayList<>(sharesSources ? ofPeer : sources(equipment.place(), Set.copyOf(ofPeer).size()));
-            PowerSources power = new PowerSources(draft.facts());
-            sources.sort(Comparator.comparing(source -> power.origins(peer).contains(power.origin(source))));
-            for (int cord = 0; cord < ofPeer.size(); cord++) {
-                link(id, sources.get(cord % sources.size()));
+    /// Installs a device that the hosts reach on some networks.
+    void addServing(Equipment device, List<ElementId> networks) {
+        install(design -> ServingDevice.add(design, device, networks));
+        assumeAddresses(device.id());
+    }
+
+    /// Powers the new equipment that has no power yet.
+    void powerAdded() {
+        for (PhysicalElement added : added()) {
+            if (added instanceof Equipment device && device.supplies().isEmpty()) {
+                apply(Edit.of("", design -> ServingDevice.power(design, device.id())));
             }
         }
-        if (peer.supplies().stream().anyMatch(supply -> supply.outlet().isPresent())) {
-            PowerCords cords = new PowerCords(draft.design(), draft.facts()).numberOutlets(equipment(id));
-            apply(Edit.put("", cords.build().topology().find(id).orElseThrow()).assuming(cords.assumed()));
-        }
+    }
+
+    private void install(UnaryOperator<Design> installation) {
+        apply(Edit.of("", design -> Uplinks.acrossSites(design.topology(), installation.apply(design))));
+    }
+
+    void assumeAddresses(ElementId id) {
+        Equipment device = equipment(id);
+        recorded = recorded.then(Edit.of("", design -> design).assuming(Ports.of(device).stream()
+                .flatMap(port -> port.fixedAddress().stream()).map(address -> new Assumed("address of " + device.name(), address))
+                .toList()));
     }
 
     private Equipment equipment(ElementId id) {
         return topology().find(id, Equipment.class).orElseThrow();
-    }
-
-    /// Returns the power sources of a place, and adds some feeds if it has none.
-    private List<ElementId> sources(Optional<ElementId> place, int newFeeds) {
-        if (presentSources(place).isEmpty()) {
-            Optional<ElementId> site = place.flatMap(PlaceTree.of(topology())::site);
-            for (int i = 0; i < newFeeds; i++) {
-                accept(NewFeed.unused(draft.design(), draft.facts(), site));
-            }
-        }
-        return presentSources(place);
-    }
-
-    /// Returns the PDUs of a rack, or else the feeds of the site.
-    private List<ElementId> presentSources(Optional<ElementId> place) {
-        List<ElementId> pdus = pdus(place);
-        return !pdus.isEmpty() ? pdus
-                : topology().all(PowerFeed.class).map(PowerFeed::id).filter(feed -> isInSite(Optional.of(feed), place)).toList();
-    }
-
-    private List<ElementId> pdus(Optional<ElementId> place) {
-        return topology().all(Pdu.class).filter(pdu -> pdu.rack().equals(place)).map(Pdu::id).toList();
     }
 
     /// Returns the hardware that the edits have added.

@@ -33,7 +33,10 @@ final class MoveDependency implements Cure {
         Stream<ElementId> destinations = trouble.cuts().flatMap(cut -> cut.route().flow().destinations().stream())
                 .flatMap(end -> end.needs().stream()).filter(part -> part.aspect() == Part.Aspect.WHOLE).map(Part::element);
         Stream<ElementId> nodes = trouble.facts().nodes().all().stream().flatMap(node -> node.machine().stream());
-        return Stream.of(trouble.cutting(Switch.class).map(Switch::id), destinations, nodes).flatMap(ids -> ids).distinct()
+        // A switch that is only planned moves without an interruption.
+        Stream<ElementId> switches = trouble.cutting(Switch.class).map(Switch::id)
+                .sorted(Comparator.comparing(trouble.unchanged().design().topology().elements()::contains));
+        return Stream.of(switches, destinations, nodes).flatMap(ids -> ids).distinct()
                 .flatMap(id -> trouble.topology().find(id).stream()).map(element -> moves(element, trouble))
                 .filter(moves -> !moves.isEmpty()).limit(MOST_OBJECTS).flatMap(List::stream).toList();
     }

@@ -82,18 +82,25 @@ final class MoveQuorumDevice implements Cure {
         Optional<ElementId> place = Optional.of(target.place());
         return switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
             case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->
-                    changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), target.added(), device,
+                    changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), List.of(), device,
                             each -> each.withPlace(each.place().map(_ -> host.id())))
                             .then(hostMove(host, target, trouble));
             case Site _, Rack _ -> changing("Run the qnetd host %s in %s".formatted(device.name(), target.phrase()), target.added(), device,
                     each -> each.withPlace(place));
-            case null, default -> onNewHost("Run %s on a new qnetd host in %s".formatted(device.name(), target.phrase()), target.added(),
-                    device, trouble.freeName(NEW_HOST), target.place());
+            case null, default -> toNewHost(device, target, trouble);
         };
+    }
+
+    private static Edit toNewHost(QuorumDevice device, Destination target, Trouble trouble) {
+        EditSequence edits = new EditSequence(trouble);
+        edits.apply(onNewHost("", target.added(), device, trouble.freeName(NEW_HOST), target.place()));
+        AddQuorumDevice.installHost(edits.topology().quorumDevice().orElseThrow(), edits);
+        return edits.edit("Run %s on a new qnetd host in %s".formatted(device.name(), target.phrase()));
     }
 
     private static Edit hostMove(Host host, Destination target, Trouble trouble) {
         EditSequence edits = new EditSequence(trouble);
+        edits.apply(Edit.put("", target.added()));
         edits.move(host, target.place());
         return edits.edit("");
     }

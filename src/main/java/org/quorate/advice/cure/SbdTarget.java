@@ -1,18 +1,12 @@
 package org.quorate.advice.cure;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.analysis.PortSwitches;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Verdict;
-import org.quorate.compose.cabling.FreeAddresses;
-import org.quorate.compose.cabling.StorageCables;
 import org.quorate.compose.drop.Linking;
-import org.quorate.compose.drop.PaletteDrop;
-import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
@@ -20,8 +14,6 @@ import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
-import org.quorate.model.SiteCables;
-import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
@@ -41,30 +33,9 @@ record SbdTarget(EditSequence edits) {
         String name = fresh.wanted("sbd-target");
         ElementId id = fresh.id(SharedStorage.class, name);
         SharedStorage target = new SharedStorage(id, name, place, Optional.of("iSCSI"), List.of(), List.of(), List.of());
-        Optional<Network> network = network();
-        network.ifPresent(each -> provideSwitch(each, place));
-        SharedStorage cabled = StorageCables.addedTo(target, edits.draft().design());
-        boolean isCabled = !cabled.ports().isEmpty() && cabled.ports().stream().allMatch(port -> edits.isInSite(port.through(), place));
-        edits.apply(Edit.put("", isCabled ? cabled : target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))));
-        network.filter(_ -> !isCabled).ifPresent(each -> connect(id, each.id(), REDUNDANT));
-        address(edits.topology().find(id, SharedStorage.class).orElseThrow());
-        edits.power(id, place);
+        edits.apply(Edit.put("", target).assuming(List.of(new Assumed("storage protocol", "iSCSI"))));
+        edits.addServing(target, networks());
         return id;
-    }
-
-    /// Gives a target without an address a free one, if the hosts on its network have fixed addresses. Its other ports join a bond.
-    private void address(SharedStorage target) {
-        List<Port> ports = new ArrayList<>(target.ports());
-        if (!ports.isEmpty() && ports.stream().allMatch(port -> port.address().isEmpty())) {
-            Port first = ports.getFirst();
-            List<Port> model = edits.topology().all(Host.class).flatMap(host -> Ports.on(host, first.network()).stream())
-                    .filter(port -> port.fixedAddress().isPresent()).limit(1).toList();
-            FreeAddresses.like(model, edits.topology())
-                    .forEach(free -> ports.set(0, new Port(first.network(), first.through(), free.address())));
-        }
-        List<Assumed> addresses = ports.stream().flatMap(port -> port.fixedAddress().stream())
-                .map(address -> new Assumed("address of " + target.name(), address)).toList();
-        edits.apply(Edit.put("", target.withPorts(ports)).assuming(addresses));
     }
 
     /// Gives a host the ports that it lacks on the storage networks of an array.
@@ -80,33 +51,19 @@ record SbdTarget(EditSequence edits) {
         }
     }
 
-    private Optional<Network> network() {
+    /// Returns all storage networks for iSCSI, which are separate paths, or else the most suitable other network.
+    private List<ElementId> networks() {
         Topology topology = edits.topology();
-        return topology.all(Network.class).filter(network -> PURPOSES.contains(network.purpose()) && !isFibreChannel(network))
+        List<Network> usable = topology.all(Network.class).filter(each -> PURPOSES.contains(each.purpose()) && !isFibreChannel(each))
                 .filter(network -> topology.all(Host.class).anyMatch(host -> !Ports.on(host, network.id()).isEmpty()))
-                .min(Comparator.comparingInt(network -> PURPOSES.indexOf(network.purpose())));
+                .sorted(Comparator.comparingInt(network -> PURPOSES.indexOf(network.purpose()))).toList();
+        return usable.stream().filter(each -> each.purpose() == Network.Purpose.STORAGE || each.equals(usable.getFirst())).map(Network::id)
+                .toList();
     }
 
     private boolean isFibreChannel(Network network) {
         return edits.topology().all(SharedStorage.class).filter(array -> !Ports.on(array, network.id()).isEmpty())
                 .anyMatch(array -> array.protocol().filter("FC"::equalsIgnoreCase).isPresent());
-    }
-
-    /// A target on the switch of another site would fail with that site.
-    private void provideSwitch(Network network, Optional<ElementId> place) {
-        List<Switch> others = carriers(edits.topology(), network.id()).toList();
-        if (others.isEmpty() || !switches(network.id(), place).isEmpty()) {
-            return;
-        }
-        // With a second switch, the cables would no longer follow from there being only one.
-        edits.apply(Edit.of("", design -> design.withTopology(PortSwitches.inferredIn(design.topology()))));
-        Verdict offered = PaletteDrop.of(edits.draft(), PaletteItem.SWITCH, place);
-        ElementId added = edits.choose(offered, after -> carriers(after, network.id()).count() > others.size()).orElseThrow();
-        edits.power(added, place);
-        // If the design does not show how its sites are joined, uplinks would route the whole cluster through this switch.
-        if (edits.topology().all(SiteLink.class).findAny().isPresent() || !SiteCables.of(edits.topology()).all().isEmpty()) {
-            others.forEach(other -> edits.link(added, other.id()));
-        }
     }
 
     private void connect(ElementId owner, ElementId network, int mostPorts) {

@@ -177,7 +177,7 @@ final class SiteSwitches {
 
     private boolean isCore(Switch device) {
         Topology topology = before.find(device.id()).isPresent() ? before : draft.original();
-        return SwitchPairs.peer(topology, former(device)).isPresent() || SwitchPairs.uplinksInSite(topology, former(device)).isEmpty();
+        return Uplinks.isTop(former(device), topology);
     }
 
     private Switch former(Switch device) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Links;
 import org.quorate.analysis.Node;
+import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
 
@@ -37,7 +38,8 @@ record NodeInstructions(Delta delta) {
             return Optional.of(Instruction.adding("Add a quorum device (%s)%s".formatted(device.algorithm().orElse("ffsplit"), place),
                     List.of(device)));
         }
+        String place = delta.after().find(device.place(), Host.class).isPresent() ? "" : delta.in(device.place());
         return old.filter(each -> !each.host().equals(device.host()))
-                .map(_ -> Instruction.ofCluster("Run %s on a new qnetd host%s".formatted(device.name(), delta.in(device.place()))));
+                .map(_ -> Instruction.ofCluster("Run %s on a new qnetd host%s".formatted(device.name(), place)));
     }
 }
