@@ -35,9 +35,9 @@ final class Repairs {
         }
         FixSteps fixes = new FixSteps(checker, start);
         Set<FindingId> tried = new HashSet<>(ErrorAim.declined(skipped));
-        List<FindingId> causes = warningsBehind(weaknesses, start);
+        Set<String> causes = warningsBehind(weaknesses, start);
         List<Advice> steps = new ArrayList<>();
-        fixes.automatic(start, each -> (each.severity() == Severity.ERROR || causes.contains(each.id())) && !tried.contains(each.id()))
+        fixes.automatic(start, each -> (each.severity() == Severity.ERROR || causes.contains(each.rule())) && !tried.contains(each.id()))
                 .ifPresent(steps::add);
         for (int i = 0; i < MOST_CHOICES; i++) {
             CheckedDesign current = steps.isEmpty() ? start : steps.getLast().after();
@@ -51,15 +51,15 @@ final class Repairs {
         return steps.stream().map(Repairs::withCuredSymptoms).toList();
     }
 
-    /// Returns the warnings whose automatic fix removes the first symptom of a weakness.
-    private static List<FindingId> warningsBehind(List<Weakness> weaknesses, CheckedDesign design) {
+    /// Returns the rules of the warnings whose automatic fix removes the first symptom of a weakness.
+    private static Set<String> warningsBehind(List<Weakness> weaknesses, CheckedDesign design) {
         List<Symptom> symptoms = weaknesses.stream().map(weakness -> weakness.symptoms().getFirst()).toList();
-        List<FindingId> causes = new ArrayList<>();
+        Set<String> causes = new HashSet<>();
         for (Finding finding : design.findings()) {
             if (finding.severity() == Severity.WARNING && !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()) {
                 Facts fixed = design.after(finding.fixes().getFirst().edit().apply(design.design())).facts();
                 if (symptoms.stream().anyMatch(each -> each.replay(fixed).isEmpty() && each.replay(design.facts()).isPresent())) {
-                    causes.add(finding.id());
+                    causes.add(finding.rule());
                 }
             }
         }

@@ -68,7 +68,7 @@ class AdviceLawTest {
             assertThat(missed(after.misses().misses())).as("the misses without conditions").isEqualTo(missed(after.goals().misses()));
             assertThat(missed(after.goals().misses())).as(advice.text()).doesNotContainAnyElementsOf(missed(advice.weakness().misses()))
                     .isSubsetOf(missed(before.goals().misses()));
-            assertThat(newlyPromised(before, after)).as(advice.text())
+            assertThat(newlyPromised(before, after, advice)).as(advice.text())
                     .containsExactlyInAnyOrderElementsOf(advice.promise().metGoals().stream().map(AdviceLawTest::name).toList());
             for (GoalCell promised : advice.promise().metGoals()) {
                 assertThat(cell(after, promised).conditions().stream().filter(Assumption::isOpen).map(Assumption::condition))
@@ -88,9 +88,11 @@ class AdviceLawTest {
                 .map(miss -> "%s %s %s".formatted(miss.service().name(), miss.kind(), miss.trial().failure().name())).toList();
     }
 
-    private static List<String> newlyPromised(CheckedDesign before, CheckedDesign after) {
-        return before.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.NOT_MET) && cell(after, cell).isPromised())
-                .map(AdviceLawTest::name).toList();
+    /// A step that fixes findings also promises the goals whose verdict they kept unknown.
+    private static List<String> newlyPromised(CheckedDesign before, CheckedDesign after, Advice step) {
+        boolean fixesFindings = !step.weakness().errors().isEmpty();
+        return before.goals().cells().stream().filter(cell -> fixesFindings ? !cell.isPromised() : cell.is(GoalVerdict.NOT_MET))
+                .filter(cell -> cell(after, cell).isPromised()).map(AdviceLawTest::name).toList();
     }
 
     private static GoalCell cell(CheckedDesign design, GoalCell like) {

@@ -55,7 +55,7 @@ class OpenTasksTest {
     void theErrorsOfAClosingStepCanBeAcceptedInsteadOfBought(@TempDir Path folder) throws Exception {
         Path file = Files.copy(Path.of("src/test/resources/cases/drafts/one-remote-node.yaml"), folder.resolve("shop.yaml"));
 
-        Answer asked = Answer.typing("1\n1\na\nOne switch is enough\n", "fix", file.toString(), "GOAL-01", "--ask");
+        Answer asked = Answer.typing("1\n1\n1\na\nOne switch is enough\n", "fix", file.toString(), "GOAL-01", "--ask");
 
         assertThat(asked.err()).containsSubsequence("GOAL-01 If", "QUO-22 no-quorum-policy", "FEN-26 All");
         assertThat(DesignFile.read(file).design().info().outside()).noneMatch(task -> task.contains("switch"));
