@@ -88,7 +88,8 @@ final class NeedlessPurchases {
             return Optional.empty();
         }
         ResultComparison comparison = new ResultComparison(full.facts(), lean.facts());
-        List<CellChange> worse = comparison.cells(full.goals(), lean.misses()).stream().filter(each -> !each.addedMisses().isEmpty()).toList();
+        List<CellChange> worse = comparison.cells(full.goals(), lean.misses()).stream().filter(each -> !each.addedMisses().isEmpty())
+                .toList();
         if (!worse.isEmpty()) {
             noteReason(purchase, worse, full);
             return Optional.empty();
@@ -117,11 +118,13 @@ final class NeedlessPurchases {
         reasons.put(purchase.ids(), new GoalSymptom(misses.getFirst()));
         boolean isExplained = timeSavers.keySet().stream().anyMatch(group -> group.containsAll(purchase.ids()));
         if (!isExplained && misses.stream().allMatch(NeedlessPurchases::isOnlySlow)) {
-            List<String> names = purchase.ids().stream().flatMap(id -> full.design().topology().find(id).stream()).map(Element::name).toList();
+            List<String> names = purchase.ids().stream().flatMap(id -> full.design().topology().find(id).stream()).map(Element::name)
+                    .toList();
             long without = longest(worse.stream().map(CellChange::now));
             long with = longest(worse.stream().flatMap(change -> change.old().stream()));
-            timeSavers.put(purchase.ids(), "Only the time limit requires %s: the longest outage is %d s without this purchase, and %d s with it."
-                    .formatted(Names.listed(names), without, with));
+            timeSavers.put(purchase.ids(),
+                    "Only the time limit requires %s: the longest outage is %d s without this purchase, and %d s with it."
+                            .formatted(Names.listed(names), without, with));
         }
     }
 
@@ -142,7 +145,8 @@ final class NeedlessPurchases {
         Edit all = steps.stream().map(Advice::cure).reduce(Edit::and).orElseThrow();
         Edit edit = Edit.of(all.label(), all.change()).completed((_, bought) -> purchase.removedFrom(bought).orElse(bought))
                 .assuming(all.assumed().stream().filter(each -> namesNone(each.what() + " " + each.value(), removed)).toList());
-        List<String> notes = steps.stream().flatMap(step -> step.price().notes().stream()).filter(note -> namesNone(note, removed)).toList();
+        List<String> notes = steps.stream().flatMap(step -> step.price().notes().stream()).filter(note -> namesNone(note, removed))
+                .toList();
         Candidate candidate = new Candidate(edit, steps.getFirst().element(), Candidate.Effort.MACHINE, notes, false);
         ChangedDesign.Change change = new ChangedDesign.Change(_ -> List.of(candidate), false, List.of(candidate));
         Weakness weakness = steps.stream().map(Advice::weakness).reduce(Weakness::and).orElseThrow();

@@ -35,7 +35,7 @@ import org.quorate.text.Groups;
 /// @param before the design before the step that buys it
 record Purchase(List<ElementId> ids, Topology before) {
 
-    /// Each kind comes before those that only serve it.
+    /// Equipment comes before what only serves it.
     private static final List<Class<? extends Element>> KINDS = List.of(Host.class, SharedStorage.class, QuorumDevice.class,
             Switch.class, SiteLink.class, PowerFeed.class, Pdu.class, Rack.class, Site.class);
     private static final List<String> SBD_PROPERTIES = List.of("stonith-watchdog-timeout", "stonith-timeout");
@@ -44,7 +44,8 @@ record Purchase(List<ElementId> ids, Topology before) {
     static List<Purchase> between(Topology before, Topology after) {
         List<Purchase> purchases = new ArrayList<>();
         for (Class<? extends Element> kind : KINDS) {
-            List<ElementId> added = after.all(kind).map(Element::id).filter(id -> before.find(id).isEmpty()).toList();
+            List<ElementId> added = after.all(kind).filter(each -> !isQnetdHost(each, after)).map(Element::id)
+                    .filter(id -> before.find(id).isEmpty()).toList();
             if (added.size() > 1) {
                 purchases.add(new Purchase(added, before));
             }
@@ -59,9 +60,7 @@ record Purchase(List<ElementId> ids, Topology before) {
         if (!ids.stream().allMatch(full.elements()::contains)) {
             return Optional.empty();
         }
-        List<ElementId> gone = new ArrayList<>(ids);
-        full.all(Pdu.class).filter(pdu -> isNew(pdu) && (isAmong(pdu.feed(), ids) || isAmong(pdu.rack(), ids)))
-                .forEach(pdu -> gone.add(pdu.id()));
+        List<ElementId> gone = full.all(Element.class).filter(each -> isNew(each) && includes(each, full)).map(Element::id).toList();
         List<Element> unplugged = new ArrayList<>();
         for (Element object : full.all(Element.class).filter(each -> !gone.contains(each.id())).toList()) {
             Optional<Element> left = unplugged(object, gone)
@@ -72,9 +71,20 @@ record Purchase(List<ElementId> ids, Topology before) {
             unplugged.add(left.get());
         }
         Design lean = Edit.put("", unplugged).then(Edit.remove("", gone)).apply(design);
-        boolean losesSbdDisk = ids.stream().flatMap(id -> full.find(id, SharedStorage.class).stream())
+        boolean losesSbdDisk = gone.stream().flatMap(id -> full.find(id, SharedStorage.class).stream())
                 .flatMap(storage -> storage.luns().stream()).anyMatch(lun -> sbdDisks(full).stream().anyMatch(lun::holds));
         return Optional.of(withFormerQuorum(losesSbdDisk ? withFormerSbd(lean) : lean, full));
+    }
+
+    /// A site includes what is in it, a feed or rack its PDUs, and a quorum device its host.
+    private boolean includes(Element object, Topology full) {
+        boolean isItsPdu = object instanceof Pdu pdu && (isAmong(pdu.feed(), ids) || isAmong(pdu.rack(), ids));
+        boolean isItsHost = isQnetdHost(object, full) && isAmong(full.quorumDevice().map(QuorumDevice::id), ids);
+        return ids.contains(object.id()) || isItsPdu || isItsHost || isAmong(PlaceTree.of(full).site(object), ids);
+    }
+
+    private static boolean isQnetdHost(Element object, Topology topology) {
+        return object instanceof Host && topology.quorumDevice().flatMap(QuorumDevice::place).equals(Optional.of(object.id()));
     }
 
     /// Removes the cords and cables that lead to the purchase. If one of them was only moved there, the former ones return.
@@ -144,7 +154,8 @@ record Purchase(List<ElementId> ids, Topology before) {
     /// A third node and a quorum device have each replaced `two_node`.
     private Design withFormerQuorum(Design lean, Topology full) {
         boolean isPairAgain = voters(lean.topology()) == 2 && voters(full) > 2;
-        return isPairAgain ? Changes.quorumOption(lean, "two_node", Optional.ofNullable(before.cluster().corosync().quorum().get("two_node")))
+        return isPairAgain ? Changes.quorumOption(lean, "two_node", Optional.ofNullable(before.cluster().corosync().quorum().get(
+                "two_node")))
                 : lean;
     }
 

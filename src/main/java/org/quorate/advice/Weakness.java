@@ -58,7 +58,8 @@ public final class Weakness {
 
     /// Returns both as one, for a step that cures both.
     Weakness and(Weakness other) {
-        return new Weakness(description + " " + other.description, cause, Stream.concat(symptoms.stream(), other.symptoms.stream()).toList(),
+        return new Weakness(description + " " + other.description, cause, Stream.concat(symptoms.stream(), other.symptoms.stream())
+                .toList(),
                 Stream.concat(errors.stream(), other.errors.stream()).toList());
     }
 

@@ -72,26 +72,32 @@ record FirstDraft(boolean hasRacks, boolean hasGuest, boolean fencesByPdu, Set<R
         for (int n = 1; n <= nodes; n++) {
             hosts.append("    - {name: n%d, place: %s, controller: {address: 10.1.9.%1$d}}\n".formatted(n, n <= east ? "east" : "west"));
         }
-        return GoalCases.parsed("""
-                quorate: 7
-                goals: [{survive: [host, site], within: %d}]
-                topology:
-                  sites: [{name: east}, {name: west}]
-                  siteLinks: [{name: fibre, from: east, to: west}]
-                  storage: [{name: san, place: east, luns: [{name: data, device: /dev/mapper/data}]}]
-                  hosts:
-                    - {name: r1, place: east, controller: {address: 10.1.9.21}}
-                    - {name: r2, place: west, controller: {address: 10.1.9.22}}
-                %scluster:
-                  name: rooms
-                  nodes: [{node: n1..n%d, addresses: ["10.1.0.{n}"]}]
-                  resourceDefaults: {resource-stickiness: 100}
-                  resources:
-                    - {primitive: r1..r2, agent: "ocf:pacemaker:remote", parameters: {server: "10.1.0.{n+20}", reconnect_interval: 300}}
-                    - {primitive: fs, agent: "ocf:heartbeat:Filesystem", parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}}
-                  constraints: [{location: on-r1..on-r2, resource: fs, node: "r{n}", score: 0, discovery: exclusive}]
-                  fencing: {by: [controller]}
-                """.formatted(random.nextBoolean() ? 300 : 600, hosts, nodes));
+        return GoalCases.parsed(
+                """
+                        quorate: 7
+                        goals: [{survive: [host, site], within: %d}]
+                        topology:
+                          sites: [{name: east}, {name: west}]
+                          siteLinks: [{name: fibre, from: east, to: west}]
+                          storage: [{name: san, place: east, luns: [{name: data, device: /dev/mapper/data}]}]
+                          hosts:
+                            - {name: r1, place: east, controller: {address: 10.1.9.21}}
+                            - {name: r2, place: west, controller: {address: 10.1.9.22}}
+                        %scluster:
+                          name: rooms
+                          nodes: [{node: n1..n%d, addresses: ["10.1.0.{n}"]}]
+                          resourceDefaults: {resource-stickiness: 100}
+                          resources:
+                            - primitive: r1..r2
+                               agent: ocf:pacemaker:remote
+                               parameters: {server: "10.1.0.{n+20}", reconnect_interval: 300}
+                            - primitive: fs
+                               agent: ocf:heartbeat:Filesystem
+                               parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}
+                          constraints: [{location: on-r1..on-r2, resource: fs, node: "r{n}", score: 0, discovery: exclusive}]
+                          fencing: {by: [controller]}
+                        """
+                        .formatted(random.nextBoolean() ? 300 : 600, hosts, nodes));
     }
 
     Design sound() {

@@ -43,7 +43,8 @@ class NeededPurchasesLawTest {
 
         assertThat(needless(plan)).isEmpty();
         assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
-        assertThat(String.join(" ", plan.remarks())).contains("1 qnetd host", "Assumed qnetd host").doesNotContain("2 servers", "n4", "n5", "10.1.9.4", "time limit");
+        assertThat(String.join(" ", plan.remarks())).contains("1 qnetd host", "Assumed qnetd host").doesNotContain("2 servers", "n4", "n5",
+                "10.1.9.4", "time limit");
         FirstDraftLawTest.assertAppliesProvedDesign(plan, plan.advice().getFirst().before().design());
         assertSbdGoesWithItsTarget(plan.advice().getFirst().before().design(), plan.advice().getLast().after().design());
     }
