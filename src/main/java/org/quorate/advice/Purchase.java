@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.export.change.StorageKind;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -38,7 +39,7 @@ record Purchase(List<ElementId> ids, Topology before) {
     /// Equipment comes before what only serves it.
     private static final List<Class<? extends Element>> KINDS = List.of(Host.class, SharedStorage.class, QuorumDevice.class,
             Switch.class, SiteLink.class, PowerFeed.class, Pdu.class, Rack.class, Site.class);
-    private static final List<String> SBD_PROPERTIES = List.of("stonith-watchdog-timeout", "stonith-timeout");
+    private static final List<String> SBD_PROPERTIES = List.of(SbdDefaults.WAIT_PROPERTY, "stonith-timeout");
 
     /// Several objects of a kind also count as one purchase: two votes can be needless together, although neither is alone.
     static List<Purchase> between(Topology before, Topology after) {
