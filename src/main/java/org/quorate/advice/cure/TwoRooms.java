@@ -38,7 +38,7 @@ final class TwoRooms implements StandardDesign {
 
     /// Cluster nodes on their own hosts need no disks. A single change is left to its own cure.
     private static Optional<Candidate> withoutNewDisks(Trouble trouble, List<ElementId> rooms, Destination third) {
-        ThirdSite site = new ThirdSite(trouble, rooms, third);
+        ThirdSite site = new ThirdSite(trouble, rooms, third, true);
         Facts facts = site.edits.draft().facts();
         List<Node> nodes = facts.nodes().clusterNodes();
         if (FenceByWatchdog.suffices(facts, nodes)) {
@@ -51,7 +51,8 @@ final class TwoRooms implements StandardDesign {
         if (!SbdDisks.arePossible(trouble.facts())) {
             return Optional.empty();
         }
-        ThirdSite site = new ThirdSite(trouble, rooms, third);
+        // The disks break the tie between two nodes.
+        ThirdSite site = new ThirdSite(trouble, rooms, third, trouble.facts().nodes().clusterNodes().size() != 2);
         SbdDisks disks = new SbdDisks(trouble, site.edits);
         List<ElementId> storages = Stream.concat(rooms.stream(), Stream.of(third.place())).map(disks::inSite).toList();
         if (SbdDisks.holders(trouble.facts()).stream().map(SharedStorage::id).toList().containsAll(storages)) {
@@ -71,13 +72,13 @@ final class TwoRooms implements StandardDesign {
         private final List<String> changes = new ArrayList<>();
         private final List<String> work = new ArrayList<>();
 
-        ThirdSite(Trouble trouble, List<ElementId> rooms, Destination third) {
+        ThirdSite(Trouble trouble, List<ElementId> rooms, Destination third, boolean needsVote) {
             this.third = third;
             edits = new EditSequence(trouble);
             edits.apply(Edit.put("", third.added()));
             Optional<QuorumDevice> device = trouble.topology().quorumDevice();
             Optional<ElementId> site = new Places(trouble).site(device.flatMap(trouble.facts().endpoints()::place));
-            if (device.isEmpty() && AddQuorumDevice.fits(trouble)) {
+            if (needsVote && device.isEmpty() && AddQuorumDevice.fits(trouble)) {
                 add("add a quorum device", AddQuorumDevice.edit(trouble, Optional.of(third)), List.of(AddQuorumDevice.INDEPENDENT));
             } else if (site.filter(rooms::contains).isPresent()) {
                 add("move the quorum device", MoveQuorumDevice.moving(device.orElseThrow(), third, trouble),
