@@ -102,8 +102,9 @@ train() (
     case $1 in
         command) run=(org.quorate.cli.Rehearsal "$root"/samples/{three-node-remotes-guests.yaml,scale-out-16-64-64.yaml,review-me}) ;;
         # JavaFX's headless platform crashes if a window is larger than its screen of 1000x1000
+        # Java 25 cannot write a cache with more than about 24,000 method types. With the Table view, the window has more.
         window) run=(-Dglass.platform=Headless -Dprism.order=sw org.quorate.app.Screenshot "$fresh.png" 1000x700 light
-            "$root/samples/three-node-remotes-guests.yaml" - run:panel-outline run:zoom-100 run:view-cluster run:view-table) ;;
+            "$root/samples/three-node-remotes-guests.yaml" - run:panel-outline run:zoom-100 run:view-cluster) ;;
     esac
     # Java 25 crashes if a cache has classes of a sealed jar that has moved since. XZ is sealed, so the class path ends before it.
     local jars=${2%/xz-*}
