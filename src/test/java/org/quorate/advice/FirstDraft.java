@@ -89,11 +89,11 @@ record FirstDraft(boolean hasRacks, boolean hasGuest, boolean fencesByPdu, Set<R
                           resourceDefaults: {resource-stickiness: 100}
                           resources:
                             - primitive: r1..r2
-                               agent: ocf:pacemaker:remote
-                               parameters: {server: "10.1.0.{n+20}", reconnect_interval: 300}
+                              agent: ocf:pacemaker:remote
+                              parameters: {server: "10.1.0.{n+20}", reconnect_interval: 300}
                             - primitive: fs
-                               agent: ocf:heartbeat:Filesystem
-                               parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}
+                              agent: ocf:heartbeat:Filesystem
+                              parameters: {device: /dev/mapper/data, directory: /srv, fstype: xfs}
                           constraints: [{location: on-r1..on-r2, resource: fs, node: "r{n}", score: 0, discovery: exclusive}]
                           fencing: {by: [controller]}
                         """

@@ -59,7 +59,7 @@ class NeededPurchasesLawTest {
         assertThat(lean.fenceDevices()).hasSameSizeAs(draft.topology().fenceDevices().toList());
         assertThat(lean.all(FencingLevel.class)).hasSameSizeAs(draft.topology().all(FencingLevel.class).toList());
         assertThat(lean.all(Host.class)).allMatch(host -> host.watchdog().isEmpty());
-        assertThat(lean.all(SharedStorage.class).flatMap(storage -> storage.luns().stream())).singleElement();
+        assertThat(lean.all(SharedStorage.class).flatMap(storage -> storage.luns().stream())).hasSize(1);
     }
 
     @Test
