@@ -24,6 +24,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -72,6 +73,10 @@ record Purchase(List<ElementId> ids, Topology before) {
             unplugged.add(left.get());
         }
         Design lean = Edit.put("", unplugged).then(Edit.remove("", gone)).apply(design);
+        // An uplink would replace the site link that carries it, although it is the same line.
+        if (SiteCables.of(lean.topology()).all().size() > SiteCables.of(full).all().size()) {
+            return Optional.empty();
+        }
         boolean losesSbdDisk = gone.stream().flatMap(id -> full.find(id, SharedStorage.class).stream())
                 .flatMap(storage -> storage.luns().stream()).anyMatch(lun -> sbdDisks(full).stream().anyMatch(lun::holds));
         return Optional.of(withFormerQuorum(losesSbdDisk ? withFormerSbd(lean) : lean, full));

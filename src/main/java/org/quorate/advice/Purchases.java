@@ -50,8 +50,10 @@ final class Purchases {
         List<String> list = new ArrayList<>();
         add(list, added(Site.class).count(), HardwareKind.SITE);
         add(list, added(Rack.class).count(), HardwareKind.RACK);
-        add(list, added(Host.class).count(), "server", "servers");
-        add(list, HardwareKind.QNETD_HOST.count(after) - HardwareKind.QNETD_HOST.count(before), HardwareKind.QNETD_HOST);
+        long qnetdServers = NeededHardware.qnetdServers(before, after);
+        long undrawnQnetdHosts = Math.max(0, HardwareKind.QNETD_HOST.count(after) - HardwareKind.QNETD_HOST.count(before));
+        add(list, added(Host.class).count() - qnetdServers, "server", "servers");
+        add(list, qnetdServers + undrawnQnetdHosts, HardwareKind.QNETD_HOST);
         add(list, added(StorageKind.ARRAY), "storage array", "storage arrays");
         add(list, added(StorageKind.SBD_TARGET), "small iSCSI target for SBD", "small iSCSI targets for SBD");
         add(list, added(StorageKind.LOCAL_DISK), "local disk", "local disks");

@@ -66,7 +66,8 @@ class AdvicePriceTest {
     void aThinRecoveryGetsConcurrentFencing() {
         Advice found = Advise.first(read("hospital"));
 
-        assertThat(found.price().purchases()).containsExactly("1 site", "1 server", "1 switch", "1 power feed", "3 network cables");
+        assertThat(found.price().purchases()).containsExactly("1 site", "1 qnetd host", "1 switch", "2 site links", "1 power feed",
+                "3 network cables");
         assertThat(found.text()).contains("Required, but built into most servers: 4 watchdogs.");
         assertThat(found.changes().getLast()).startsWith("Set concurrent-fencing=true");
         assertThat(Advise.first(read("hospital", "within: 300", "within: 600")).changes())

@@ -97,7 +97,7 @@ class CaseAdviceTest {
 
         assertThat(advice.changes()).containsExactly(
                 "Use a separate site with new links to engine and bridge as the third place: add a quorum device and enable diskless SBD");
-        assertThat(advice.text()).contains("Buy: 1 site, 1 server, 1 switch, 2 site links and 1 network cable.",
+        assertThat(advice.text()).contains("Buy: 1 site, 1 qnetd host, 1 switch, 2 site links and 1 network cable.",
                 "Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
                 "Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
