@@ -22,6 +22,8 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     public enum Effort {
         /// an option of the cluster or of a resource
         OPTION(1),
+        /// a monitor or ping rule for a path. It leaves the outage, so it counts more than moving a cable
+        PATH_MONITOR(4),
         /// a constraint, a fence device or a fencing level
         CONFIGURATION(2),
         /// an existing network cable or power cord in another socket

@@ -58,7 +58,8 @@ final class MonitorPath implements Cure {
         }
         Edit together = all.stream().map(Candidate::edit).reduce(Edit::then).orElseThrow();
         String label = "%s, and monitor the path of %s".formatted(together.label(), Count.of(all.size() - 1, "more resource"));
-        return Optional.of(new Candidate(Edit.of(label, together::apply), all.getFirst().element(), Candidate.Effort.CONFIGURATION,
+        Edit edit = Edit.of(label, together::apply).assuming(all.stream().flatMap(each -> each.edit().assumed().stream()).toList());
+        return Optional.of(new Candidate(edit, all.getFirst().element(), Candidate.Effort.PATH_MONITOR,
                 all.stream().flatMap(each -> each.notes().stream()).distinct().toList(), false));
     }
 
@@ -71,7 +72,7 @@ final class MonitorPath implements Cure {
         Operation advised = Actions.advisedMonitor(resource);
         Operation monitor = (Actions.monitors(resource).findAny().isEmpty() ? advised : advised.withInterval(seconds + "s"))
                 .withAttributes(NvSet.with(List.of(), PathMonitors.CHECK_LEVEL, Optional.of(Value.of(level))));
-        return Candidate.of(missing.fix(), Optional.of(resource.id()), Candidate.Effort.OPTION,
+        return Candidate.of(missing.fix(), Optional.of(resource.id()), Candidate.Effort.PATH_MONITOR,
                 design -> Changes.element(design, resource.id(), Primitive.class, stored -> withOperation(stored, monitor)));
     }
 

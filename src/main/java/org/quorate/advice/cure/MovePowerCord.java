@@ -2,6 +2,7 @@ package org.quorate.advice.cure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
@@ -42,6 +43,7 @@ final class MovePowerCord implements Cure {
                     Names.listed(several.stream().flatMap(each -> loss.otherSource(each).stream()).distinct().toList(), NAMED));
             candidates.add(new Repowering(trouble, several, List.of()).candidate(label, Effort.RECABLING));
         }
+        movingPdus(loss).ifPresent(candidates::add);
         for (Class<? extends Equipment> kind : List.of(Switch.class, SharedStorage.class, Host.class)) {
             List<Equipment> single = down.stream().filter(kind::isInstance).skip(1)
                     .filter(each -> each.supplies().size() == 1 && loss.otherSource(each).isPresent()).limit(MOST_OF_A_KIND).toList();
@@ -51,6 +53,20 @@ final class MovePowerCord implements Cure {
             }
         }
         return candidates;
+    }
+
+    /// Moves the cord of a PDU, if objects have two PDUs on one feed and their site has another feed.
+    private static Optional<Candidate> movingPdus(PowerLoss loss) {
+        Trouble trouble = loss.trouble();
+        PowerSources sources = loss.sources();
+        List<Equipment> users = loss.down().stream().filter(each -> isOnOneFeed(each, sources) && loss.otherSource(each).isEmpty())
+                .filter(each -> sources.independentFeed(each, trouble.outage()::works)
+                        .flatMap(feed -> Repowering.movedPdu(each, feed, sources, trouble.topology())).isPresent()).toList();
+        if (users.isEmpty()) {
+            return Optional.empty();
+        }
+        String label = "Connect one PDU of %s to another power feed".formatted(Ranges.of(users.stream().map(Element::name).toList()));
+        return Optional.of(new Repowering(trouble, users, List.of()).candidate(label, Effort.RECABLING));
     }
 
     private static boolean isOnOneFeed(Equipment equipment, PowerSources sources) {

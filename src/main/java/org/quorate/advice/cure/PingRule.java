@@ -18,6 +18,8 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.eligibility.Pings;
 import org.quorate.simulate.whatif.reach.MissingMonitor;
 
@@ -25,11 +27,14 @@ import org.quorate.simulate.whatif.reach.MissingMonitor;
 record PingRule(Facts facts, MissingMonitor missing) {
 
     private static final int TRIED_ADDRESSES = 254;
+    private static final String DANGER = "If none answers, the ping rule stops its service on all nodes.";
 
     /// Empty: the path has no known network or address.
     Optional<Candidate> candidate() {
-        return missing.network().flatMap(network -> existingAttribute(network).map(attribute -> requiring(attribute, design -> design))
-                .or(() -> target(network).map(address -> withNewPing(network, address))));
+        return missing.network().flatMap(network -> existingAttribute(network).map(attribute -> requiring(attribute, design -> design, List
+                .of())
+                .needing("Check that the ping targets on %s always answer. %s".formatted(network.name(), DANGER)))
+                .or(() -> withNewPing(network)));
     }
 
     private Optional<String> existingAttribute(Network network) {
@@ -45,28 +50,31 @@ record PingRule(Facts facts, MissingMonitor missing) {
         return target.attachments().stream().findFirst().map(Attachment::network);
     }
 
-    /// Returns the addresses of the storage. A design has no gateways, so the first free address represents that of the network.
-    private Optional<String> target(Network network) {
+    /// Pings the addresses of the storage. A design has no address of a gateway, so the first free one is assumed.
+    private Optional<Candidate> withNewPing(Network network) {
         String storage = missing.flow().destinations().stream().flatMap(copy -> copy.attachments().stream()
                 .flatMap(port -> copy.address().or(port::address).stream())).distinct().collect(Collectors.joining(" "));
         if (missing.flow().purpose() == Flow.Purpose.STORAGE && !storage.isEmpty()) {
-            return Optional.of(storage);
+            return Optional.of(pinging(network, storage, List.of()));
         }
         return network.subnet().flatMap(Subnet::parse).stream()
                 .flatMap(subnet -> IntStream.rangeClosed(1, TRIED_ADDRESSES).mapToObj(subnet::host).flatMap(Optional::stream))
-                .map(IpAddress::toString).filter(address -> facts.endpoints().addressBook().owners(address).isEmpty()).findFirst();
+                .map(IpAddress::toString).filter(address -> facts.endpoints().addressBook().owners(address).isEmpty()).findFirst()
+                .map(address -> pinging(network, address, List.of(new Assumed("ping target", address))));
     }
 
-    private Candidate withNewPing(Network network, String address) {
+    private Candidate pinging(Network network, String address, List<Assumed> assumed) {
         String name = Pings.name(facts.topology(), network.name());
         return requiring(name,
-                design -> design.topology().named(Primitive.class, name).isEmpty() ? Pings.withClone(design, name, address) : design)
-                .needing("The new resource %s pings %s. Set its host_list to addresses that always answer.".formatted(name, address));
+                design -> design.topology().named(Primitive.class, name).isEmpty() ? Pings.withClone(design, name, address) : design,
+                assumed)
+                .needing("The new resource %s pings %s. Set its host_list to addresses that always answer. %s".formatted(name, address,
+                        DANGER));
     }
 
-    private Candidate requiring(String attribute, UnaryOperator<Design> preparation) {
+    private Candidate requiring(String attribute, UnaryOperator<Design> preparation, List<Assumed> assumed) {
         Resource service = facts.resources().outermost(missing.resource());
-        return Candidate.of(missing.fix(), Optional.of(service.id()), Candidate.Effort.CONFIGURATION,
-                design -> Pings.withRule(preparation.apply(design), service.name(), attribute));
+        Edit edit = Edit.of(missing.fix(), design -> Pings.withRule(preparation.apply(design), service.name(), attribute));
+        return new Candidate(edit.assuming(assumed), Optional.of(service.id()), Candidate.Effort.PATH_MONITOR);
     }
 }
