@@ -68,12 +68,8 @@ public final class Installation {
         return offer.map(each -> each.edit().apply(design)).orElse(design);
     }
 
-    /// Adds a device to a rack or site, with power cords and network cables like those of a model. Its ports get free addresses.
-    public static Design add(Design design, Equipment device, Equipment model, ElementId place) {
-        return add(design, device.withPlace(Optional.of(place)), model);
-    }
-
-    /// Adds a device at its own place. One without a place shares the switches and power sources of the model.
+    /// Adds a device at its own place, with power cords and network cables like those of a model. Its ports get free addresses.
+    /// One without a place shares the switches and power sources of the model.
     public static Design add(Design design, Equipment device, Equipment model) {
         Topology topology = design.topology();
         List<PowerSupply> cords = model.supplies().stream().map(supply -> new PowerSupply(supply.source(), Optional.empty())).toList();

@@ -145,9 +145,9 @@ class SecondRoomTest {
     void aNewDeviceIsConnectedLikeItsModel() {
         Design design = FixedDesigns.named("stretched-two-site");
         Host model = get(design, Host.class, "node2");
-        Design withHost = Installation.add(design, Host.named(id("umpire"), "umpire"), model, id("east"));
+        Design withHost = Installation.add(design, Host.named(id("umpire"), "umpire").withPlace(Optional.of(id("east"))), model);
         SharedStorage array = new SharedStorage(id("nas"), "nas", Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
-        Design withBoth = Installation.add(withHost, array, model, id("rack-s1"));
+        Design withBoth = Installation.add(withHost, array.withPlace(Optional.of(id("rack-s1"))), model);
 
         assertThat(get(withBoth, Host.class, "umpire").ports()).map(Port::through).hasSameSizeAs(model.ports()).doesNotHaveDuplicates();
         assertThat(get(withBoth, SharedStorage.class, "nas").supplies()).map(supply -> supply.source().orElseThrow())
