@@ -54,9 +54,14 @@ final class FinalEdit {
     FinalEdit(List<Advice> advice) {
         this.advice = advice;
         whole = Instructions.complete(start(), finished());
-        own = advice.size() == 1 ? List.of(whole) : advice.stream().map(Advice::instructions).toList();
+        own = advice.size() == 1 ? List.of(whole) : advice.stream().map(this::instructions).toList();
         purchases = new Purchases(start().facts(), finished().facts());
         parts = divide();
+    }
+
+    /// The manual steps are slow to find, and needed only if there are some to divide.
+    private Instructions instructions(Advice step) {
+        return whole.furtherSteps().isEmpty() ? step.instructions() : Instructions.complete(step.before(), step.after());
     }
 
     /// Returns the steps that `diff` prints for the finished design.

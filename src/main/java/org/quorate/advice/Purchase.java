@@ -1,6 +1,7 @@
 package org.quorate.advice;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
@@ -35,7 +36,10 @@ import org.quorate.text.Groups;
 /// Takes new hardware out of a design again, with what exists only for it.
 ///
 /// @param before the design before the step that buys it
-record Purchase(List<ElementId> ids, Topology before) {
+/// @param refuge the rack that takes the new equipment of a removed rack
+record Purchase(List<ElementId> ids, Topology before, Optional<ElementId> refuge) {
+
+    private static final int MOST_REFUGES = 3;
 
     /// Equipment comes before what only serves it.
     private static final List<Class<? extends Element>> KINDS = List.of(Host.class, SharedStorage.class, QuorumDevice.class,
@@ -49,11 +53,32 @@ record Purchase(List<ElementId> ids, Topology before) {
             List<ElementId> added = after.all(kind).filter(each -> !isQnetdHost(each, after)).map(Element::id)
                     .filter(id -> before.find(id).isEmpty()).toList();
             if (added.size() > 1) {
-                purchases.add(new Purchase(added, before));
+                purchases.addAll(withEachRefuge(added, before, after));
             }
-            added.reversed().forEach(id -> purchases.add(new Purchase(List.of(id), before)));
+            added.reversed().forEach(id -> purchases.addAll(withEachRefuge(List.of(id), before, after)));
         }
         return purchases;
+    }
+
+    /// The other racks of the site are tried, those with the fewest arrays first. qnetd never joins a cluster node.
+    private static List<Purchase> withEachRefuge(List<ElementId> ids, Topology before, Topology after) {
+        List<Element> housed = after.all(Element.class)
+                .filter(each -> !(each instanceof Pdu) && before.find(each.id()).isEmpty() && isAmong(PlaceTree.place(each), ids)).toList();
+        boolean housesQnetd = housed.stream().anyMatch(each -> each instanceof QuorumDevice || isQnetdHost(each, after));
+        PlaceTree places = PlaceTree.of(after);
+        List<Purchase> purchases = after.all(Rack.class)
+                .filter(rack -> !ids.contains(rack.id()) && housed.stream().anyMatch(each -> places.site(each).equals(rack.site())))
+                .map(Rack::id).filter(rack -> !housesQnetd || !hasClusterNode(rack, after))
+                .sorted(Comparator.comparingLong(rack -> after.all(SharedStorage.class).filter(each -> places.isIn(each.id(), rack))
+                        .count()))
+                .limit(MOST_REFUGES).map(rack -> new Purchase(ids, before, Optional.of(rack))).toList();
+        return purchases.isEmpty() ? List.of(new Purchase(ids, before, Optional.empty())) : purchases;
+    }
+
+    private static boolean hasClusterNode(ElementId rack, Topology topology) {
+        PlaceTree places = PlaceTree.of(topology);
+        return Facts.of(topology).nodes().clusterNodes().stream().flatMap(node -> node.machine().stream())
+                .anyMatch(machine -> places.isIn(machine, rack));
     }
 
     /// Returns empty if it is gone already, or other hardware would have no place, power or network.
@@ -115,19 +140,22 @@ record Purchase(List<ElementId> ids, Topology before) {
         return Optional.of(left);
     }
 
-    /// An old object returns to its former place, and a new one gets a rack that the owner has.
+    /// An old object returns to its former place, and a new one goes to the refuge, if that is in its site.
     private Optional<Element> movedOut(Element object, Topology full) {
-        Optional<ElementId> place = before.find(object.id()).map(PlaceTree::place)
-                .orElseGet(() -> full.find(PlaceTree.place(object), Rack.class).flatMap(this::formerRackBeside));
+        Optional<ElementId> place = before.find(object.id()).map(PlaceTree::place).orElseGet(() -> full.find(refuge, Rack.class)
+                .filter(rack -> rack.site().equals(PlaceTree.of(full).site(object))).map(Rack::id));
         return switch (object) {
-            case Equipment device when place.isPresent() -> Optional.of(device.withPlace(place));
+            case Equipment device when place.isPresent() -> Optional.of(device.withPlace(place)
+                    .withSupplies(device.supplies().stream().map(cord -> isNew(device) ? throughPdu(cord, full) : cord).toList()));
             case QuorumDevice device when place.isPresent() -> Optional.of(device.withPlace(place));
             default -> Optional.empty();
         };
     }
 
-    private Optional<ElementId> formerRackBeside(Rack bought) {
-        return before.all(Rack.class).filter(rack -> rack.site().equals(bought.site())).map(Rack::id).findFirst();
+    /// A cord leads straight to a feed only if the refuge has no PDU on that feed.
+    private PowerSupply throughPdu(PowerSupply cord, Topology full) {
+        return full.all(Pdu.class).filter(pdu -> pdu.rack().equals(refuge) && pdu.feed().isPresent() && pdu.feed().equals(cord.source()))
+                .findFirst().map(pdu -> new PowerSupply(Optional.of(pdu.id()), Optional.empty())).orElse(cord);
     }
 
     /// SBD needs all of its disks, so one of them takes the whole setup with it.

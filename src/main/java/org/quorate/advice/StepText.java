@@ -6,22 +6,24 @@ import java.util.stream.Stream;
 import org.quorate.advice.FinalEdit.Part;
 import org.quorate.advice.Proposal.Line;
 import org.quorate.advice.Proposal.Role;
+import org.quorate.analysis.Facts;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.ManualStep.Moment;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
+import org.quorate.text.Ranges;
 
 /// Words one step of a plan.
 record StepText(FinalEdit edit, Part part) {
 
     List<Line> lines() {
         List<Line> lines = new ArrayList<>();
-        List<Assumption> conditions = conditions();
-        List<Assumption> questions = conditions.stream().filter(each -> isAboutObjectOf(edit.start(), each)).toList();
-        for (AlikeConditions alike : AlikeConditions.of(questions)) {
+        for (AlikeConditions alike : AlikeConditions.of(questions())) {
             lines.add(new Line(Role.QUESTION, "First specify the %s of %s. The advice holds only if %s."
                     .formatted(alike.fact().label(), alike.objects(), alike.clause())));
         }
@@ -39,18 +41,41 @@ record StepText(FinalEdit edit, Part part) {
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         detail("Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
         detail("Result", Stream.of(result()), lines);
-        List<Assumption> ofNewObjects = conditions.stream().filter(each -> !questions.contains(each)).toList();
+        List<Assumption> ofNewObjects = conditions().stream().filter(each -> !isAboutObjectOf(edit.start(), each)).toList();
         detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
                 lines);
         detail("Interruption", interruptions(), lines);
         for (ManualStep step : part.instructions().furtherSteps()) {
             detail(step.moment() == Moment.AFTER ? "Manual work afterwards" : "Manual work", Stream.of(step.text()), lines);
         }
-        detail("Note", part.notes().stream(), lines);
+        detail("Note", Stream.concat(part.notes().stream(), missingBmcs()), lines);
         Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));
         part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         return lines;
+    }
+
+    /// The first step asks for all steps, because an answer can make its purchases useless.
+    private List<Assumption> questions() {
+        return conditions(part == edit.parts().getFirst() ? edit.parts() : List.of()).stream()
+                .filter(each -> isAboutObjectOf(edit.start(), each) && isAboutObjectOf(edit.finished(), each)).toList();
+    }
+
+    /// Says why some nodes get only SBD, while their peers have a BMC.
+    private Stream<String> missingBmcs() {
+        Facts before = part.advice().getFirst().before().facts();
+        Facts after = part.advice().getLast().after().facts();
+        List<String> hosts = before.nodes().all().stream()
+                .filter(node -> !before.fencing().isCovered(node) && (after.fencing().isByDisk(node) || after.fencing().isByWatchdog(node)))
+                .flatMap(node -> after.topology().find(node.machine(), Host.class).stream()).filter(host -> !hasBmc(host)).map(Host::name)
+                .toList();
+        return hosts.isEmpty() || after.topology().all(Host.class).noneMatch(StepText::hasBmc) ? Stream.empty()
+                : Stream.of("The design specifies no BMC address for %s, so the plan adds no BMC fencing there.".formatted(Ranges.of(
+                        hosts)));
+    }
+
+    private static boolean hasBmc(Host host) {
+        return host.controller().flatMap(ManagementController::address).isPresent();
     }
 
     private String result() {

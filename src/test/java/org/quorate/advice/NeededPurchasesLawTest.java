@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ class NeededPurchasesLawTest {
     private static void assertSbdGoesWithItsTarget(Design draft, Design finished) {
         ElementId target = finished.topology().named(SharedStorage.class, "sbd-target").orElseThrow().id();
 
-        Topology lean = new Purchase(List.of(target), draft.topology()).removedFrom(finished).orElseThrow().topology();
+        Topology lean = new Purchase(List.of(target), draft.topology(), Optional.empty()).removedFrom(finished).orElseThrow().topology();
 
         assertThat(lean.cluster().sbd()).isEmpty();
         assertThat(lean.cluster().properties()).isEqualTo(draft.topology().cluster().properties());

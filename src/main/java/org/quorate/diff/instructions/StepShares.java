@@ -6,11 +6,13 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.quorate.diff.instructions.Instructions.Entry;
+import org.quorate.export.pcs.ManualStep;
 
 /// Divides the instructions for a whole plan among its steps.
 ///
 /// An object is added, in its final state, by the first step that has it or needs it. Any other change belongs to the last step that
-/// works on its subject, because that step sets the final value. The further manual steps need all changes, so they come last.
+/// works on its subject, because that step sets the final value. A further manual step belongs to the last step that
+/// needs it, unless that would change the order of the manual steps.
 ///
 /// @param steps the difference that each step makes by itself
 record StepShares(Instructions whole, List<Instructions> steps) {
@@ -22,7 +24,16 @@ record StepShares(Instructions whole, List<Instructions> steps) {
         for (Entry entry : whole.entries().reversed()) {
             int firstUse = shares.stream().filter(later -> entry.instruction().isNeededBy(later.entry().instruction()))
                     .mapToInt(Share::step).min().orElse(steps.size());
-            shares.addFirst(new Share(entry, entry.topic().isChange() ? Math.min(firstUse, origin(entry)) : steps.size() - 1));
+            if (entry.topic().isChange()) {
+                shares.addFirst(new Share(entry, Math.min(firstUse, origin(entry))));
+            }
+        }
+        int earliest = 0;
+        for (Entry entry : whole.entries()) {
+            if (!entry.topic().isChange()) {
+                earliest = Math.max(earliest, lastNeed(entry.instruction()));
+                shares.add(new Share(entry, earliest));
+            }
         }
         List<Instructions> result = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
@@ -30,6 +41,16 @@ record StepShares(Instructions whole, List<Instructions> steps) {
             result.add(new Instructions(shares.stream().filter(share -> share.step() == step).map(Share::entry).toList()));
         }
         return result;
+    }
+
+    /// A stop of the cluster stays in one piece. Work that no single step words alike needs all changes.
+    private int lastNeed(Instruction work) {
+        return stepsWith(Topic.MANUAL_WORK::equals, own -> isOfStop(work) ? isOfStop(own) : own.text().equals(work.text())).max()
+                .orElse(steps.size() - 1);
+    }
+
+    private static boolean isOfStop(Instruction work) {
+        return work.step().filter(ManualStep::isOfStop).isPresent();
     }
 
     private int origin(Entry entry) {

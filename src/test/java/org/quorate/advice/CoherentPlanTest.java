@@ -1,0 +1,65 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.GoalCases;
+import org.quorate.finding.Finding;
+import org.quorate.model.Pdu;
+import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Topology;
+
+/// A plan agrees with its own notes, and says each thing in the step that needs it.
+class CoherentPlanTest {
+
+    private static String draft(String name) throws IOException {
+        return Files.readString(Path.of("src/test/resources/advice", name + ".yaml"));
+    }
+
+    private static Plan plan(String draft) {
+        return Advise.goals(GoalCases.parsed(draft));
+    }
+
+    private static Topology finished(Plan plan) {
+        return plan.advice().getLast().after().design().topology();
+    }
+
+    private static List<String> texts(PlanStep step) {
+        return step.lines().stream().map(Proposal.Line::text).toList();
+    }
+
+    @Test
+    void anSbdTargetSharesARackThatThePlanBuysAnyway() throws IOException {
+        Plan plan = plan(draft("ferry"));
+        Topology topology = finished(plan);
+
+        assertThat(topology.all(Rack.class)).hasSize(3);
+        SharedStorage target = topology.named(SharedStorage.class, "sbd-target").orElseThrow();
+        assertThat(target.supplies()).hasSize(2)
+                .allMatch(cord -> topology.find(cord.source(), Pdu.class).flatMap(Pdu::rack).equals(target.place()));
+        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("no BMC address for crew5"))
+                .anyMatch(text -> text.startsWith("Manual work: Enable SBD"));
+        assertThat(texts(plan.steps().getLast())).noneMatch(text -> text.startsWith("Manual work"));
+    }
+
+    @Test
+    void qnetdStaysOutOfTheRackOfTheNodes() throws IOException {
+        Plan plan = plan(draft("bakery"));
+
+        assertThat(plan.advice().getLast().after().findings()).extracting(Finding::rule).doesNotContain("QUO-20");
+        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("install corosync-qdevice"));
+    }
+
+    @Test
+    void theFirstStepAsksTheQuestionsOfAllSteps() throws IOException {
+        List<PlanStep> steps = plan(draft("mill")).steps();
+
+        assertThat(texts(steps.getFirst()).getFirst()).startsWith("First specify the volume of vm-sack1 to vm-sack3.");
+        assertThat(texts(steps.getLast())).noneMatch(text -> text.contains("shared storage"));
+    }
+}
