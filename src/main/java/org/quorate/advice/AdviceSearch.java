@@ -22,6 +22,7 @@ import org.quorate.advice.cure.StandardDesign;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.LongWork;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
 import org.quorate.text.Groups;
@@ -77,6 +78,7 @@ final class AdviceSearch {
     private final List<Symptom> learned = new ArrayList<>();
     /// The best advice so far that is unsafe, or leaves a verdict unknown.
     private Optional<Advice> fallback = Optional.empty();
+    private boolean hasSlowRecovery;
     private int attempts;
     private int trials;
     private int proofs;
@@ -102,6 +104,11 @@ final class AdviceSearch {
             }
         }
         return fallback.isPresent() ? fallback.get() : obstacles.noAdvice(queue.isEmpty());
+    }
+
+    /// Whether the search has come across a design that recovers too slowly.
+    boolean hasSlowRecovery() {
+        return hasSlowRecovery;
     }
 
     private Attempt removeNext() {
@@ -132,6 +139,7 @@ final class AdviceSearch {
 
     private void enqueue(ChangedDesign design, Symptom symptom, Diagnosis diagnosis, List<Symptom> later) {
         obstacles.add(design, diagnosis.cause());
+        hasSlowRecovery |= diagnosis.cause().root().kind() == CauseChain.Kind.TIME;
         if (design.changes().size() >= MOST_CHANGES) {
             return;
         }

@@ -1,5 +1,6 @@
 package org.quorate.advice;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,9 @@ import org.quorate.model.Design;
 import org.quorate.model.PhysicalElement;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -83,11 +86,45 @@ public final class Advisor {
         Aim aim = new GoalAim();
         CheckedDesign start = fresh.get();
         List<Advice> repairs = Repairs.of(checker, start, skipped);
-        Planner.Search search =
-                (weakness, current) -> Repairs.unlessWorkaround(new AdviceSearch(aim, weakness, start, current, checker.rules()).run(),
-                        current);
+        Planner.Search search = (weakness, current) -> Repairs.unlessWorkaround(cure(aim, weakness, start, current), current);
         Planner planner = new Planner(aim, repairs.isEmpty() ? start : repairs.getLast().after(), skipped, search);
-        return ClosingSteps.addedTo(joined(repairs, planner.plan(part -> progress.accept(joined(repairs, part)))), checker, skipped);
+        Plan found = joined(repairs, planner.plan(part -> progress.accept(joined(repairs, part))));
+        return withoutDoubtfulPurchases(ClosingSteps.addedTo(found, checker, skipped));
+    }
+
+    /// If no change is sure to meet a time limit, the services should at least survive.
+    private Proposal cure(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesign current) {
+        AdviceSearch search = new AdviceSearch(aim, weakness, start, current, checker.rules());
+        Proposal found = search.run();
+        if (isCertain(found) || !search.hasSlowRecovery()) {
+            return found;
+        }
+        return SurvivalAim.partOf(weakness).map(part -> new AdviceSearch(new SurvivalAim(aim), part, start, current, checker.rules()).run())
+                .filter(Advisor::isCertain).orElse(found);
+    }
+
+    private static boolean isCertain(Proposal proposal) {
+        return proposal instanceof Advice advice && advice.promise().isCertain();
+    }
+
+    /// Ends a complete plan before a purchase whose verdict no later step makes known. The later steps were proved with that purchase.
+    static Plan withoutDoubtfulPurchases(Plan plan) {
+        for (Advice step : plan.advice()) {
+            if (!plan.isComplete() || isCertain(step) || step.price().purchases().isEmpty()) {
+                continue;
+            }
+            Optional<GoalCell> doubt = plan.advice().getLast().after().goals().cells().stream()
+                    .filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isPromised() && step.promise().leavesUnknown(cell)).findFirst();
+            if (doubt.isPresent()) {
+                List<String> reasons = new ArrayList<>(List.of("Rejected change: %s. Reason: The verdict is then unknown."
+                        .formatted(String.join(". ", step.instructions().headlines()))));
+                doubt.get().gap().ifPresent(gap -> reasons.add(gap.text()));
+                List<Proposal> kept = new ArrayList<>(plan.proposals().subList(0, plan.proposals().indexOf(step)));
+                kept.add(new NoAdvice(step.weakness(), reasons));
+                return new Plan(kept, step == plan.proposals().getLast());
+            }
+        }
+        return plan;
     }
 
     private static Plan joined(List<Advice> first, Plan rest) {

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// The question that the advisor answers: how to meet the goals, to remove errors, or how to get through some steps.
-sealed interface Aim permits ErrorAim, GoalAim, ScenarioAim {
+sealed interface Aim permits ErrorAim, GoalAim, ScenarioAim, SurvivalAim {
 
     /// Returns the weaknesses of a design, in the order in which they are treated.
     ///

@@ -23,7 +23,6 @@ import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -117,7 +116,7 @@ final class NeedlessPurchases {
         List<GoalMiss> misses = worse.stream().flatMap(change -> change.addedMisses().stream()).sorted(GoalCell.WORST_FIRST).toList();
         reasons.put(purchase.ids(), new GoalSymptom(misses.getFirst()));
         boolean isExplained = timeSavers.keySet().stream().anyMatch(group -> group.containsAll(purchase.ids()));
-        if (!isExplained && misses.stream().allMatch(NeedlessPurchases::isOnlySlow)) {
+        if (!isExplained && misses.stream().allMatch(SurvivalAim::isOnlySlow)) {
             List<String> names = purchase.ids().stream().flatMap(id -> full.design().topology().find(id).stream()).map(Element::name)
                     .toList();
             long without = longest(worse.stream().map(CellChange::now));
@@ -126,12 +125,6 @@ final class NeedlessPurchases {
                     "Only the time limit requires %s: the longest outage is %d s without this purchase, and %d s with it."
                             .formatted(Names.listed(names), without, with));
         }
-    }
-
-    private static boolean isOnlySlow(GoalMiss miss) {
-        Requirement goal = miss.requirement();
-        ServiceEffect effect = miss.trial().effect();
-        return !effect.isDown() && effect.instances() >= goal.instances() && !goal.isDataLost(effect);
     }
 
     private static long longest(Stream<GoalCell> cells) {
@@ -150,7 +143,8 @@ final class NeedlessPurchases {
         Candidate candidate = new Candidate(edit, steps.getFirst().element(), Candidate.Effort.MACHINE, notes, false);
         ChangedDesign.Change change = new ChangedDesign.Change(_ -> List.of(candidate), false, List.of(candidate));
         Weakness weakness = steps.stream().map(Advice::weakness).reduce(Weakness::and).orElseThrow();
-        AdviceProof.Result result = new AdviceProof(aim, weakness, start, steps.getFirst().before())
+        boolean isLate = steps.stream().flatMap(step -> step.promise().tightest().stream()).anyMatch(each -> each.secondsLeft() < 0);
+        AdviceProof.Result result = new AdviceProof(isLate ? new SurvivalAim(aim) : aim, weakness, start, steps.getFirst().before())
                 .of(new ChangedDesign(List.of(change), lean.design(), lean.facts(), false, Set.of()));
         List<String> changes = steps.stream().flatMap(step -> step.changes().stream()).toList();
         return result instanceof AdviceProof.Proved(Advice step) ? Optional.of(reworded(step, changes, step.promise())) : Optional.empty();

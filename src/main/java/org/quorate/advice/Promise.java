@@ -42,7 +42,7 @@ public record Promise(String remarks, List<GoalCell> metGoals, List<GoalCell> un
         return String.join(" ", sentences);
     }
 
-    private boolean leavesUnknown(GoalCell later) {
+    boolean leavesUnknown(GoalCell later) {
         return unknown.stream().anyMatch(cell -> cell.kind() == later.kind() && cell.service().name().equals(later.service().name()));
     }
 }

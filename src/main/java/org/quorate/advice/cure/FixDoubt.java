@@ -20,9 +20,8 @@ public record FixDoubt(CheckedDesign cured) implements Cure {
     public List<Candidate> against(Trouble trouble) {
         Set<String> rules = cured.goals().cells().stream().flatMap(cell -> cell.finding().stream()).map(each -> each.id().rule())
                 .collect(Collectors.toSet());
-        List<Fix> fixes = trouble.unchanged().findings().stream().filter(finding -> rules.contains(finding.rule()))
-                .flatMap(finding -> trouble.current(finding).stream()).flatMap(finding -> finding.fixes().stream().limit(1))
-                .filter(fix -> !fix.choice()).toList();
+        List<Fix> fixes = cured.findings().stream().filter(finding -> rules.contains(finding.rule()))
+                .flatMap(finding -> finding.fixes().stream().limit(1)).filter(fix -> !fix.choice()).toList();
         String label = Names.listed(fixes.stream().map(Fix::label).distinct().toList(), NAMED);
         return fixes.stream().map(Fix::edit).reduce(Edit::then).stream()
                 .map(edit -> new Candidate(Edit.of(label, edit::apply).assuming(edit.assumed()), Optional.empty(), Candidate.Effort.OPTION))

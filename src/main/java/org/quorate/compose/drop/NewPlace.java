@@ -167,7 +167,8 @@ final class NewPlace {
             return Verdict.refused("Shared storage must be in a rack or a site");
         }
         List<SharedStorage> arrays = draft.all(SharedStorage.class).filter(each -> !PlaceTree.of(draft.topology()).isInMachine(each)).toList();
-        String name = fresh.next(arrays.stream().map(Element::name), "san-1");
+        // An array is not named after the small targets that only hold an SBD disk.
+        String name = fresh.next(arrays.stream().map(Element::name).filter(each -> !each.startsWith("sbd-")), "san-1");
         String protocol = arrays.stream().flatMap(each -> each.protocol().stream()).findFirst().orElse("iSCSI");
         SharedStorage storage = StorageCables.addedTo(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id),
                 Optional.of(protocol), List.of(), List.of(), List.of()), draft.design());

@@ -21,7 +21,6 @@ import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.safety.CheckedDesign;
-import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 
 /// Cures of fencing, quorum and storage.
@@ -98,12 +97,11 @@ class FailureCuresTest {
         String rule = real.unchanged().goals().cells().stream().flatMap(cell -> cell.finding().stream()).findFirst().orElseThrow().id()
                 .rule();
         List<Finding> findings = List.of(new Finding(rule, Severity.ERROR, "A doubt.", List.of(), List.of(), List.of(fix)));
-        InvocationHandler onlyFindings = (_, method, _) -> method.getName().equals("facts") ? real.facts() : findings;
+        InvocationHandler onlyFindings = (_, method, _) -> method.getName().equals("goals") ? real.unchanged().goals() : findings;
         CheckedDesign guessing =
                 (CheckedDesign) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {CheckedDesign.class}, onlyFindings);
-        Trouble trouble = new Trouble(guessing, design, WhatIf.of(real.facts()), real.outcomes(), real.cause());
 
-        assertThat(new FixDoubt(real.unchanged()).against(trouble)).singleElement()
+        assertThat(new FixDoubt(guessing).against(real)).singleElement()
                 .satisfies(candidate -> assertThat(candidate.edit().assumed()).containsExactly(value));
     }
 }
