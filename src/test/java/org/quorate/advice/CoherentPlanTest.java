@@ -56,6 +56,17 @@ class CoherentPlanTest {
     }
 
     @Test
+    void twoNodesWithBmcsNeedNoQuorumDevice() throws IOException {
+        String bmc = "      controller: {address: \"172.20.9.{n}\", port: {network: oob, through: lom}}\n";
+        Plan plan = plan(draft("bakery").replace("host, network, power", "host").replace("      ports:", bmc + "      ports:")
+                .replace("networks: [", "networks: [{name: oob, purpose: management, subnet: 172.20.9.0/24}, ")
+                .replace("switches: [", "switches: [{name: lom, place: cab, networks: [oob], supplies: [{source: strip, outlet: 4}]}, "));
+
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+        assertThat(plan.remarks()).noneMatch(text -> text.startsWith("Buy"));
+    }
+
+    @Test
     void theFirstStepAsksTheQuestionsOfAllSteps() throws IOException {
         List<PlanStep> steps = plan(draft("mill")).steps();
 

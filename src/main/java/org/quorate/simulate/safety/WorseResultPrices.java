@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.OwnerConflicts;
+import org.quorate.finding.Severity;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Scenario;
 import org.quorate.model.SharedStorage;
@@ -126,12 +127,15 @@ final class WorseResultPrices {
     }
 
     /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance, and a new
-    /// node beside it adds nothing.
-    private static boolean endsWorse(HarmChange change, CheckedDesign earlier) {
+    /// node beside it adds nothing. With fencing disabled, the same failure risked two writers, which is no better,
+    /// unless the new design has errors.
+    private boolean endsWorse(HarmChange change, CheckedDesign earlier) {
         Harm added = change.now().without(change.old());
         boolean strandsKnownNode = added.unfenced().stream().anyMatch(node -> earlier.facts().nodes().find(node).isPresent());
         boolean wasBlocked = !change.old().unfenced().isEmpty() && !strandsKnownNode && !added.quorumLost();
-        return change.isWorse() && !wasBlocked;
+        boolean wasUnprotected = !earlier.facts().fencing().isEnabled() && !added.unfenced().isEmpty() && !added.quorumLost()
+                && after.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR);
+        return change.isWorse() && !wasBlocked && !wasUnprotected;
     }
 
     /// Data that leaves a host must then depend on an array. That is no worse than depending on the host's own disks.
