@@ -44,7 +44,7 @@ record Purchase(List<ElementId> ids, Topology before, Optional<ElementId> refuge
     /// Equipment comes before what only serves it.
     private static final List<Class<? extends Element>> KINDS = List.of(Host.class, SharedStorage.class, QuorumDevice.class,
             Switch.class, SiteLink.class, PowerFeed.class, Pdu.class, Rack.class, Site.class);
-    private static final List<String> SBD_PROPERTIES = List.of(SbdDefaults.WAIT_PROPERTY, "stonith-timeout");
+    private static final List<String> SBD_PROPERTIES = List.of(SbdDefaults.WAIT_PROPERTY, "stonith-timeout", "concurrent-fencing");
 
     /// Several objects of a kind also count as one purchase: two votes can be needless together, although neither is alone.
     static List<Purchase> between(Topology before, Topology after) {
