@@ -19,7 +19,6 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
-import org.quorate.model.NvSet;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.Assumption;
@@ -57,8 +56,7 @@ class NeededPurchasesLawTest {
         Topology lean = new Purchase(List.of(target), draft.topology(), Optional.empty()).removedFrom(finished).orElseThrow().topology();
 
         assertThat(lean.cluster().sbd()).isEmpty();
-        assertThat(NvSet.with(lean.cluster().properties(), "concurrent-fencing", Optional.empty())).as("parallel fencing is no part of SBD")
-                .isEqualTo(draft.topology().cluster().properties());
+        assertThat(lean.cluster().properties()).isEqualTo(draft.topology().cluster().properties());
         assertThat(lean.fenceDevices()).hasSameSizeAs(draft.topology().fenceDevices().toList());
         assertThat(lean.all(FencingLevel.class)).hasSameSizeAs(draft.topology().all(FencingLevel.class).toList());
         assertThat(lean.all(Host.class)).allMatch(host -> host.watchdog().isEmpty());
