@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
@@ -61,8 +62,10 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
-        List<String> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
-        AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts(), changed.facts()).phrases(),
+        Purchases purchases = new Purchases(unchanged.facts(), changed.facts());
+        List<String> notes = Stream.concat(changed.candidates().flatMap(each -> each.notes().stream()), purchases.lackingOutlets())
+                .distinct().toList();
+        AdvicePrice price = new AdvicePrice(purchases.phrases(),
                 Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), notes, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();

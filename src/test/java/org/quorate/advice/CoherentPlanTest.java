@@ -34,6 +34,20 @@ class CoherentPlanTest {
     }
 
     @Test
+    void aWrongTargetIsCorrectedWithoutAnotherFencingMethod() throws IOException {
+        Plan plan = plan(draft("wrong-target"));
+
+        assertThat(finished(plan).cluster().sbd()).isEmpty();
+        assertThat(plan.advice()).singleElement().satisfies(step -> assertThat(step.changes()).singleElement().asString()
+                .isEqualTo("Change clerk2 to clerk3 in pcmk_host_list of ilo3"));
+    }
+
+    @Test
+    void aFullPduIsNamed() throws IOException {
+        assertThat(texts(plan(draft("full-pdu")).steps().getFirst())).anyMatch(text -> text.contains("strip has too few outlets"));
+    }
+
+    @Test
     void anSbdTargetSharesARackThatThePlanBuysAnyway() throws IOException {
         Plan plan = plan(draft("ferry"));
         Topology topology = finished(plan);

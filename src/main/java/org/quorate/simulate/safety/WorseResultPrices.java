@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.OwnerConflicts;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.Scenario;
 import org.quorate.model.SharedStorage;
@@ -127,13 +128,16 @@ final class WorseResultPrices {
     }
 
     /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance, and a new
-    /// node beside it adds nothing. With fencing disabled, the same failure risked two writers, which is no better,
-    /// unless the new design has errors.
+    /// node beside it adds nothing. With fencing disabled, or aimed at the wrong host, the same failure risked two writers. That is no
+    /// better, unless the new design has errors.
     private boolean endsWorse(HarmChange change, CheckedDesign earlier) {
         Harm added = change.now().without(change.old());
         boolean strandsKnownNode = added.unfenced().stream().anyMatch(node -> earlier.facts().nodes().find(node).isPresent());
         boolean wasBlocked = !change.old().unfenced().isEmpty() && !strandsKnownNode && !added.quorumLost();
-        boolean wasUnprotected = !earlier.facts().fencing().isEnabled() && !added.unfenced().isEmpty() && !added.quorumLost()
+        boolean wasMisdirected =
+                earlier.findings().stream().anyMatch(each -> each.has(Trait.WRONG_TARGET) && each.severity() == Severity.ERROR);
+        boolean wasUnprotected = (wasMisdirected || !earlier.facts().fencing().isEnabled()) && !added.unfenced().isEmpty() && !added
+                .quorumLost()
                 && after.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR);
         return change.isWorse() && !wasBlocked && !wasUnprotected;
     }
