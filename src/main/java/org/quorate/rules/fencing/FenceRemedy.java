@@ -99,7 +99,19 @@ public final class FenceRemedy {
                 .limit(1)
                 .flatMap(device -> address.stream().map(ip -> withWatchdog(facts, device, node, withOutlets(facts, node, copy(device, node, ip)))));
         List<Edit> edits = Stream.concat(copies, lists).toList();
-        return edits.isEmpty() && hasFencingPdus(facts, node) ? List.of(mapOutlets(facts, node)) : edits;
+        return edits.isEmpty() && hasFencingPdus(facts, node) && !hasMappedOutlet(facts, node) ? List.of(mapOutlets(facts, node)) : edits;
+    }
+
+    /// Whether a device maps an outlet of the node's host already, for example to the node's former name.
+    private static boolean hasMappedOutlet(Facts facts, Node node) {
+        Host host = facts.topology().find(node.machine(), Host.class).orElseThrow();
+        for (FenceDevice device : facts.fencing().devices()) {
+            List<String> own = facts.fencePaths().wiring().pdu(device).map(pdu -> Outlets.on(pdu, host)).orElse(List.of());
+            if (device.ports().values().stream().flatMap(List::stream).anyMatch(own::contains)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Edit mapOutlets(Facts facts, Node node) {
