@@ -83,9 +83,26 @@ public final class Advisor {
     }
 
     private Plan planForGoals(List<Weakness> skipped, Consumer<Plan> progress) {
+        List<Advice> repairs = Repairs.of(checker, fresh.get(), skipped);
+        Plan repairsFirst = planAfter(repairs, skipped, progress);
+        boolean curesMiss = repairs.stream().anyMatch(step -> !step.weakness().symptoms().isEmpty());
+        if (repairs.isEmpty() || curesMiss || !isFree(repairsFirst)) {
+            return repairsFirst;
+        }
+        // Scripts rely on the order in which fix --ask asks, so fixes come first only if that can make a difference.
+        Plan goalsFirst = planAfter(List.of(), skipped, _ -> {});
+        return isFree(goalsFirst) ? goalsFirst : repairsFirst;
+    }
+
+    /// Whether a plan cures everything without a purchase or a new fencing method.
+    private static boolean isFree(Plan plan) {
+        return plan.advice().size() == plan.proposals().size()
+                && plan.advice().stream().allMatch(step -> step.price().purchases().isEmpty() && !Repairs.addsFencing(step));
+    }
+
+    private Plan planAfter(List<Advice> repairs, List<Weakness> skipped, Consumer<Plan> progress) {
         Aim aim = new GoalAim();
         CheckedDesign start = fresh.get();
-        List<Advice> repairs = Repairs.of(checker, start, skipped);
         Planner.Search search = (weakness, current) -> Repairs.unlessWorkaround(cure(aim, weakness, start, current), current);
         Planner planner = new Planner(aim, repairs.isEmpty() ? start : repairs.getLast().after(), skipped, search);
         Plan found = joined(repairs, planner.plan(part -> progress.accept(joined(repairs, part))));

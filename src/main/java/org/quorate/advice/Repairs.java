@@ -109,7 +109,7 @@ final class Repairs {
         return Stream.concat(objects.stream(), devices).toList();
     }
 
-    private static boolean addsFencing(Advice advice) {
+    static boolean addsFencing(Advice advice) {
         return advice.after().facts().fencing().devices().size() > advice.before().facts().fencing().devices().size()
                 || !advice.after().design().topology().cluster().sbd().equals(advice.before().design().topology().cluster().sbd());
     }
