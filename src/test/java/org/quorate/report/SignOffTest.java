@@ -104,7 +104,7 @@ class SignOffTest {
         assertThat(accepted).contains("Ready for acceptance tests", "within 120 s from host failures.", "Required decisions None.");
         assertThat(section(accepted, "Accepted risks")).containsSubsequence("sw-san", "shop stops", "A switch is ordered Kim 2031-01-01");
         assertThat(expired).contains("Not ready: 1 of 1 service misses a goal").doesNotContain("Design accepted", "A switch is ordered")
-                .contains("Accepted risks None.").containsOnlyOnce("Accepted risks");
+                .doesNotContainPattern("Accepted risks(?! None\\.)");
         assertThat(section(expired, "Required decisions")).contains("sw-san", "Goal: survive any network failure within 120 s.");
     }
 
