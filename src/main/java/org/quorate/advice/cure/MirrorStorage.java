@@ -53,10 +53,13 @@ final class MirrorStorage implements Cure {
         return (isNew || isApart) && !array.luns().isEmpty() && array.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble));
     }
 
-    /// Another site comes first, because a mirror there also survives the smaller failures.
+    /// Another site comes first, because a mirror there also survives the smaller failures. If the cluster has a second site, a
+    /// site without nodes gets only the witness.
     private static List<Optional<ElementId>> places(SharedStorage array, Places places) {
+        List<ElementId> clusterSites = places.clusterSites();
         Stream<Optional<ElementId>> others = places.otherPlaces(array).stream().filter(_ -> array.place().isPresent())
-                .map(Optional::of).sorted(Comparator.comparing(place -> !places.hasClusterNodes(place)
+                .map(Optional::of).filter(place -> clusterSites.size() < 2 || places.site(place).map(clusterSites::contains).orElse(true))
+                .sorted(Comparator.comparing(place -> !places.hasClusterNodes(place)
                         || places.isSameSite(place, array.place())));
         return Stream.concat(others, Stream.of(array.place()).filter(places.trouble()::works)).toList();
     }
