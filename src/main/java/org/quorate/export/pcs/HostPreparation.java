@@ -18,11 +18,12 @@ record HostPreparation(Topology before, Topology after, CorosyncChange change) {
     List<ManualStep> steps() {
         List<ManualStep> steps = new ArrayList<>();
         List<String> hosts = new ArrayList<>(change.joining().keySet());
+        Procedure ofNodes = new Procedure(Procedure.Kind.CLUSTER_NODES, "Install the cluster software on " + Ranges.all(hosts));
         if (!hosts.isEmpty()) {
             steps.add(ManualStep.before(
                     "On %s, install pacemaker, corosync, pcs%s and the agents. Start pcsd, and open the cluster's ports."
-                            .formatted(Ranges.all(hosts), change.device().isPresent() ? ", corosync-qdevice" : "")));
-            steps.add(ManualStep.before(FormingText.DEFAULT_CLUSTER_NOTICE));
+                            .formatted(Ranges.all(hosts), change.device().isPresent() ? ", corosync-qdevice" : "")).partOf(ofNodes));
+            steps.add(ManualStep.before(FormingText.DEFAULT_CLUSTER_NOTICE).partOf(ofNodes));
         }
         Optional<String> qnetd = change.device().flatMap(QuorumDevice::host);
         if (change.hasNewQnetdHost()) {
@@ -38,6 +39,9 @@ record HostPreparation(Topology before, Topology after, CorosyncChange change) {
             steps.add(ManualStep.before("On %s, set the password of hacluster. The script reads it from HACLUSTER_PASSWORD, or asks for it."
                     .formatted(Ranges.all(hosts))));
         }
+        Procedure ofDevice = new Procedure(Procedure.Kind.QUORUM_DEVICE,
+                "Set up the quorum device" + qnetd.map(", with qnetd on "::concat).orElse(""));
+        steps.replaceAll(step -> step.partOf(change.hasNewQnetdHost() ? ofDevice : ofNodes));
         // A function of the script would log in by itself.
         if (change.deviceAfterRename().isPresent() && change.stops().getFirst().function().isEmpty()) {
             steps.add(ManualStep.before("Log in to the qnetd host: pcs host auth " + ShellQuoting.word(qnetd.orElseThrow())));

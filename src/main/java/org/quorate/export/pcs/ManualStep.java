@@ -11,7 +11,9 @@ import org.quorate.model.ElementId;
 /// @param element  what it is about; empty: the cluster as a whole
 /// @param hardware empty unless it is work in the machine room
 /// @param isOfStop whether it belongs to a stop of the whole cluster, and is safe only in its place among the other steps
-public record ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware, boolean isOfStop) {
+/// @param caution  its harm or condition as a sentence, for a list that names only its procedure
+public record ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware, boolean isOfStop,
+        Optional<Procedure> procedure, Optional<String> caution) {
 
     /// When a step is due, in relation to all functions of the script.
     public enum Moment {
@@ -21,6 +23,10 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
     /// @param action the start of the text, without the procedure and without a full stop
     /// @param causesOutage whether equipment is disconnected or powered off meanwhile
     public record Hardware(String action, List<HardwareChange> changes, boolean causesOutage) {}
+
+    ManualStep(Moment moment, String text, Optional<ElementId> element, Optional<Hardware> hardware, boolean isOfStop) {
+        this(moment, text, element, hardware, isOfStop, Optional.empty(), Optional.empty());
+    }
 
     ManualStep(Moment moment, String text, Optional<ElementId> element) {
         this(moment, text, element, Optional.empty(), false);
@@ -35,15 +41,24 @@ public record ManualStep(Moment moment, String text, Optional<ElementId> element
     }
 
     ManualStep at(Moment other) {
-        return new ManualStep(other, text, element, hardware, isOfStop);
+        return new ManualStep(other, text, element, hardware, isOfStop, procedure, caution);
     }
 
     ManualStep inStop() {
-        return new ManualStep(moment, text, element, hardware, true);
+        return new ManualStep(moment, text, element, hardware, true, procedure, caution);
     }
 
     ManualStep about(ElementId subject) {
-        return new ManualStep(moment, text, Optional.of(subject), hardware, isOfStop);
+        return new ManualStep(moment, text, Optional.of(subject), hardware, isOfStop, procedure, caution);
+    }
+
+    /// A step keeps the procedure that it already has.
+    ManualStep partOf(Procedure whole) {
+        return new ManualStep(moment, text, element, hardware, isOfStop, procedure.or(() -> Optional.of(whole)), caution);
+    }
+
+    ManualStep cautioning(String sentence) {
+        return new ManualStep(moment, text, element, hardware, isOfStop, procedure, Optional.of(sentence));
     }
 
     /// Returns the text with its moment, for a list that does not show the script.

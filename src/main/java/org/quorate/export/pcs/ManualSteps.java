@@ -130,12 +130,13 @@ final class ManualSteps {
         List<ManualStep> work = new ArrayList<>(preparation.steps());
         corosync.sbd().ifPresent(sbd -> work.addAll(sbd.newDisks()));
         // A change of SBD itself restarts these daemons while the cluster is stopped.
-        for (Node node : corosync.sbd().isEmpty() ? preparation.convertedRemotes() : List.<Node>of()) {
+        List<Node> restarted = corosync.sbd().isEmpty() ? preparation.convertedRemotes() : List.of();
+        for (Node node : restarted) {
             work.add(ManualStep.before(("Restart pacemaker_remote on %s, which starts sbd. Run pcs resource disable %s --wait first, "
-                    + "and pcs resource enable %2$s afterwards.").formatted(node.name(), ShellQuoting.word(node.name()))).about(node
-                            .element()));
+                    + "and pcs resource enable %2$s afterwards.").formatted(node.name(), ShellQuoting.word(node.name())))
+                    .about(node.element()).cautioning("This interrupts the services on %s.".formatted(SbdPreparation.names(restarted))));
         }
-        return work;
+        return work.isEmpty() ? work : preparation.procedure().including(work);
     }
 
     /// Adds the tasks outside the cluster that only the later design has. Advice saves its steps as such tasks, and these are not repeated.

@@ -13,6 +13,7 @@ import org.quorate.export.pcs.SettingOwner.Kind;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.Topology;
 import org.quorate.simulate.comparison.Counterparts;
+import org.quorate.text.Ranges;
 
 /// Lists the work on the machines of the remote and guest nodes that a change adds, readdresses or removes.
 ///
@@ -82,7 +83,9 @@ final class RemoteNodeSteps {
         before.remotes().stream().map(remote -> Daemon.of(before, remote)).filter(old -> handedOver.contains(old.resource()))
                 .forEach(old -> allowRestart(old, true).forEach(step -> steps.add(step.about(old.machine().element()))));
         steps.addAll(handovers.all());
-        added.forEach(daemon -> steps.add(start(daemon).about(daemon.machine().element())));
+        Procedure setup = new Procedure(Procedure.Kind.REMOTE_NODES,
+                "Set up pacemaker_remote on " + Ranges.all(added.stream().map(Daemon::node).toList()));
+        added.forEach(daemon -> steps.add(start(daemon).about(daemon.machine().element()).partOf(setup)));
         for (Succession each : continuing) {
             List<ManualStep> own = new ArrayList<>(allowRestart(each.old(), each.now()));
             own.addAll(move(each.old(), each.now()));
@@ -134,10 +137,11 @@ final class RemoteNodeSteps {
         boolean canAnswer = daemon.isEnabled() && !isStoppedVm;
         String check = canAnswer ? "push first checks that %s answers.".formatted(daemon.address())
                 : "push cannot check this, because the node is disabled or its VM does not run yet.";
+        String harm = daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.";
         return ManualStep.before("On %s, install this cluster's %s, %sopen TCP port %s, and enable and start pacemaker_remote. %s %s%s"
-                .formatted(daemon.node(), KEY + " (or certificates, if it uses them)", port, daemon.port(),
-                        daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.", check,
-                        isStoppedVm ? " Then shut down the VM, because the cluster must start it." : ""));
+                .formatted(daemon.node(), KEY + " (or certificates, if it uses them)", port, daemon.port(), harm, check,
+                        isStoppedVm ? " Then shut down the VM, because the cluster must start it." : ""))
+                .cautioning(harm);
     }
 
     /// Pacemaker neither stops nor restarts what is unmanaged, so the connection would stay at its old address and port.

@@ -31,6 +31,10 @@ record SbdChange(Facts before, Facts after, List<ValueChange> values, Optional<W
         return values.isEmpty() ? Optional.empty() : Optional.of(new SbdChange(before, after, values, setup));
     }
 
+    Procedure procedure() {
+        return new SbdPreparation(before, after).procedure();
+    }
+
     boolean isRemoval() {
         return after.topology().cluster().sbd().isEmpty();
     }
@@ -41,7 +45,8 @@ record SbdChange(Facts before, Facts after, List<ValueChange> values, Optional<W
 
     /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
     List<ManualStep> newDisks() {
-        return diskCommands(false, "If %s has no SBD header, create one. This overwrites the disk: pcs %s");
+        return diskCommands(false, "If %s has no SBD header, create one. This overwrites the disk: pcs %s").stream()
+                .map(step -> step.cautioning("Each new SBD disk is overwritten.")).toList();
     }
 
     /// New nodes need the disks for their fencing. Watchdog-only SBD follows them, because pcs would restrict their number.

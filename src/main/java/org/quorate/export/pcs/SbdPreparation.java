@@ -19,9 +19,19 @@ import org.quorate.text.Ranges;
 /// Sources: sbd(8); Red Hat articles 2800691 and 7034141; ClusterLabs/fence-agents issue 530 for VMware
 record SbdPreparation(Facts before, Facts after) {
 
+    Procedure procedure() {
+        List<Node> nodes = newly(SbdPreparation::runsSbd);
+        if (!nodes.isEmpty()) {
+            return new Procedure(Procedure.Kind.SBD, "Set up SBD on " + names(nodes));
+        }
+        boolean isRemoval = before.topology().cluster().sbd().isPresent() && after.topology().cluster().sbd().isEmpty();
+        return new Procedure(Procedure.Kind.SBD, isRemoval ? "Disable SBD" : "Change the SBD setup");
+    }
+
     List<ManualStep> steps() {
         List<ManualStep> steps = new ArrayList<>(ofNodes());
-        add(steps, unconfirmed(), "Check that sbd runs on %s, because fencing now relies on it: pcs stonith sbd status");
+        add(steps, unconfirmed(), "Check that sbd runs on %s, because fencing now relies on it: pcs stonith sbd status",
+                "Fencing now relies on sbd on %s.");
         List<String> disks = disks(after);
         boolean hasNewDisks = !disks(before).containsAll(disks);
         List<Node> users = hasNewDisks ? after.nodes().all().stream().filter(after.fencing()::isByDisk).toList()
@@ -30,7 +40,8 @@ record SbdPreparation(Facts before, Facts after) {
                 + (hasNewDisks ? " Use a raw shared volume, never DRBD or a logical volume." : ""));
         if (hasNewDisks && disks.size() > 1) {
             unmonitoredDevice().ifPresent(device -> steps.add(ManualStep.after(
-                    "Watch the log of sbd for lost disks. %s has no monitor, because one lost disk would fail it.".formatted(device))));
+                    "Watch the log of sbd for lost disks. %s has no monitor, because one lost disk would fail it.".formatted(device))
+                    .cautioning("Only the log of sbd shows a lost disk.")));
         }
         return steps;
     }
@@ -63,9 +74,19 @@ record SbdPreparation(Facts before, Facts after) {
     /// Adds a step for some nodes, unless there are none.
     static void add(List<ManualStep> steps, List<Node> nodes, String form) {
         if (!nodes.isEmpty()) {
-            steps.add(ManualStep.before(form.formatted(Ranges.all(nodes.stream().map(Node::name).toList()))).about(nodes.getFirst()
-                    .element()));
+            steps.add(ManualStep.before(form.formatted(names(nodes))).about(nodes.getFirst().element()));
         }
+    }
+
+    private static void add(List<ManualStep> steps, List<Node> nodes, String form, String caution) {
+        add(steps, nodes, form);
+        if (!nodes.isEmpty()) {
+            steps.add(steps.removeLast().cautioning(caution.formatted(names(nodes))));
+        }
+    }
+
+    static String names(List<Node> nodes) {
+        return Ranges.all(nodes.stream().map(Node::name).toList());
     }
 
     private List<ManualStep> ofNodes() {
@@ -76,15 +97,18 @@ record SbdPreparation(Facts before, Facts after) {
         List<ManualStep> steps = new ArrayList<>();
         if (!nodes.isEmpty() && after.software().isOfFamily("rhel").orElse(true)) {
             add(steps, nodes.stream().filter(node -> virtual.contains(node) || remote.contains(node)).toList(),
-                    "On RHEL, confirm that Red Hat supports SBD on %s (article 2800691): it restricts software watchdogs.");
+                    "On RHEL, confirm that Red Hat supports SBD on %s (article 2800691): it restricts software watchdogs.",
+                    "Red Hat may not support it on %s.");
         }
         add(steps, virtual.stream().filter(this::isOnVmware).toList(),
-                "Check that SBD suits %s: VMware's watchdog needs vSphere 7, and can be late while a VM is paused or migrates.");
+                "Check that SBD suits %s: VMware's watchdog needs vSphere 7, and can be late while a VM is paused or migrates.",
+                "VMware's watchdog can be late on %s.");
         add(steps, virtual, "Give %s a virtual watchdog.");
         add(steps, nodes, "Install sbd on %s.");
         add(steps, nodes.stream().filter(node -> !virtual.contains(node)).toList(),
                 "Run 'sbd query-watchdog' on %s, and buy a watchdog only for a server that has none.");
-        add(steps, remote, "Enable sbd_remote on %s with the cluster's SBD settings, or resources can run twice.");
+        add(steps, remote, "Enable sbd_remote on %s with the cluster's SBD settings, or resources can run twice.",
+                "Without sbd_remote on %s, resources can run twice.");
         return steps;
     }
 

@@ -20,9 +20,9 @@ record StopSteps(ClusterStop stop, CorosyncChange change) {
             steps.addAll(sbdCommands());
         }
         if (stop.function().isEmpty()) {
-            steps.add(ManualStep.before("Stop the cluster on all nodes: pcs cluster stop --all"));
+            steps.add(ManualStep.before("Stop the cluster on all nodes: pcs cluster stop --all").cautioning("The whole cluster stops."));
         }
-        return steps;
+        return procedure().including(steps);
     }
 
     /// The work in the stopped cluster, its start, and what follows from both.
@@ -48,7 +48,13 @@ record StopSteps(ClusterStop stop, CorosyncChange change) {
         steps.add(ManualStep.before("Start the cluster: " + change.start().allNodes()));
         stop.sbd().flatMap(SbdChange::restoreWait).ifPresent(steps::add);
         rename().ifPresent(rename -> steps.addAll(rename.afterStart()));
-        return steps;
+        return procedure().including(steps);
+    }
+
+    /// A stop that only SBD needs is a part of that procedure.
+    private Procedure procedure() {
+        return stop.sbd().filter(_ -> stop.reasons().size() == 1).map(SbdChange::procedure)
+                .orElseGet(() -> new Procedure(Procedure.Kind.CLUSTER_STOP, "Change the settings that need a restart"));
     }
 
     /// Where pcs allows it, it checks the watchdogs and disks while the services still run.
