@@ -1,7 +1,6 @@
 package org.quorate.app;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
@@ -9,7 +8,6 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.Topic;
-import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.blueprint.BlueprintCommands;
 import org.quorate.app.dialog.cabling.CableCommand;
@@ -31,7 +29,6 @@ import org.quorate.app.panel.problems.ProblemsPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.welcome.PlanChoice;
-import org.quorate.app.welcome.TemplateChoice;
 import org.quorate.app.widget.control.Typing;
 import org.quorate.compose.services.ResourceType;
 import org.quorate.drawing.TitleBlock;
@@ -42,9 +39,6 @@ import org.quorate.report.Review;
 final class CommandBindings {
 
     private static final Set<Topic> EDITING = Set.of(Topic.EDIT, Topic.INSERT, Topic.ARRANGE, Topic.CLUSTER);
-    private static final Map<Command, String> NEW_CHOICES = Map.of(Command.NEW_EMPTY, "a blank canvas; add every object yourself",
-            Command.PLAN, "a cabled and fenced cluster from a short form", Command.NEW_CLUSTER, "PostgreSQL, SAP HANA and others",
-            Command.NEW_FROM_TEMPLATE, "a common topology with your number of nodes");
 
     private final WindowParts parts;
     private final WindowFiles files;
@@ -76,7 +70,7 @@ final class CommandBindings {
         new CableCommand(work.session(), work.selection(), work.tasks(), dialogs, work.checker(), area.canvas().model()::frame)
                 .bind(actions);
         new BlueprintCommands(work.session(), actions, work.tasks(), dialogs, parts.program().themes().themeProperty(), work.checker(),
-                files.commands()::begin).bind(layers);
+                files.commands()::begin, design -> files.commands().beginWithSample(Opened.fresh(design, List.of()))).bind(layers);
         actions.bind(Command.ADD_GOAL, area::addGoal);
         bindOutput();
         bindModes();
@@ -101,12 +95,9 @@ final class CommandBindings {
         actions.bind(Command.CLOSE, files::close);
         commands.bind(actions);
         work.store().storePositionsBy(area.canvas().model()::storePositions);
-        actions.bind(Command.NEW, () -> new CommandChoice(actions, dialogs).ask(Command.Submenu.NEW, NEW_CHOICES));
         actions.bind(Command.PLAN,
                 () -> new PlanChoice(dialogs, parts.program().themes().themeProperty(), work.tasks(), work.checker()).ask()
                         .ifPresent(commands::begin));
-        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask()
-                .ifPresent(design -> commands.beginWithSample(Opened.fresh(design, List.of()))));
     }
 
     private void bindEditing() {

@@ -41,6 +41,17 @@ public record Parameter(String name, String label, String section, Type type, No
         choices = type == Type.DISTRIBUTION ? Distributions.titles() : choices;
     }
 
+    /// Creates a parameter of the cluster that no blueprint declares. Only a distribution is optional.
+    public static Parameter of(String name, String label, Type type, int least, int most) {
+        return new Parameter(name, label, "Cluster", type, Scalar.text(""), Map.of(), "", least, most, false, Optional.empty(),
+                type == Type.DISTRIBUTION, false, true);
+    }
+
+    /// @throws BlueprintException if the value is not a number within the limits
+    public int number(String entered) {
+        return Integer.parseInt(Expressions.text(read(entered)));
+    }
+
     /// Validates a value, and splits it if it is a list.
     Node read(String entered) {
         String text = entered.strip();

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
@@ -212,17 +211,14 @@ class OneWayTest {
     }
 
     @Test
-    void newOffersFourChoicesAndAnEmptyDesignFirst(TestWindow window) throws Exception {
+    void newOpensOneDialogThatAlsoOffersAnEmptyDesign(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
-        List<String> choices = new ArrayList<>();
-        window.dialogs().willFill(content -> {
-            content.getChildrenUnmodifiable().stream().map(Node::getId).forEach(choices::add);
-            ((Button) content.getChildrenUnmodifiable().getFirst()).fire();
-        });
 
         window.run(Command.NEW);
+        assertThat(window.lookup(".blueprint-card").queryAllAs(Node.class)).extracting(Node::getId)
+                .contains("starter-two-node-qdevice", "starter-ensa2");
+        window.fire("#blueprint-new-empty");
 
-        assertThat(choices).containsExactly("choice-new-empty", "choice-plan", "choice-new-cluster", "choice-new-from-template");
         assertThat(window.design()).isEqualTo(Design.EMPTY);
     }
 }

@@ -22,8 +22,6 @@ public enum Command {
     NEW(FILE, NONE, "New…", "mdi2f-file-plus-outline", "Shortcut+N"),
     NEW_EMPTY(FILE, Submenu.NEW, "Empty design", "mdi2f-file-outline"),
     PLAN(FILE, Submenu.NEW, "Plan racks and nodes…", "mdi2a-auto-fix", "Shortcut+Alt+N"),
-    NEW_CLUSTER(FILE, Submenu.NEW, "Cluster for a workload…", "mdi2v-view-grid-plus-outline"),
-    NEW_FROM_TEMPLATE(FILE, Submenu.NEW, "From a template…", "mdi2f-file-tree-outline"),
     OPEN(FILE, NONE, "Open…", "mdi2f-folder-open-outline", "Shortcut+O"),
     IMPORT(FILE, NONE, "Import…", "mdi2i-import", "Shortcut+I"),
     IMPORT_FILES(FILE, Submenu.IMPORT, "Files…", "mdi2f-file-multiple-outline"),

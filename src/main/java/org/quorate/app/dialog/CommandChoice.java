@@ -16,7 +16,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.StartButton;
 
-/// Shows the choices of New or Import, and runs the one that the user picks.
+/// Shows the choices of Import, and runs the one that the user picks.
 public final class CommandChoice {
 
     private static final double WIDTH = 460;

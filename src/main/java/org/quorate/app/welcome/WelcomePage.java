@@ -75,7 +75,7 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.NEW, "empty, or from a form or template", true),
+        left = new VBox(brand(), start(Command.NEW, "from a template, or empty", true),
                 start(Command.OPEN, "open a design file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);

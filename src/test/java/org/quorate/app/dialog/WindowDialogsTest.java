@@ -14,8 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javafx.scene.Scene;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
@@ -37,13 +35,8 @@ import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Keys;
 import org.quorate.app.settings.Preferences;
 import org.quorate.app.settings.SettingsFile;
-import org.quorate.app.welcome.TemplateChoice;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
-import org.quorate.blueprint.Distributions;
-import org.quorate.model.Design;
-import org.quorate.template.Template;
-import org.quorate.template.Templates;
 import org.testfx.util.WaitForAsyncUtils;
 
 /// The dialogs that users see, where other tests have scripted ones.
@@ -121,27 +114,6 @@ class WindowDialogsTest {
         });
 
         assertThat(answered(question, focus, KeyCode.ESCAPE)).isEqualTo("Close");
-    }
-
-    @Test
-    void nothingIsCutOffInTheChoiceOfATemplate() throws Exception {
-        answered(new TemplateChoice(dialogs)::ask, () -> {
-            ListView<Template> list = window.lookup("#templates").queryListView();
-            for (Template template : Templates.all()) {
-                Frames.after(() -> list.getSelectionModel().select(template));
-                assertThat(window.lookup("#templates .list-cell").queryAllAs(Labeled.class)).isNotEmpty()
-                        .allSatisfy(cell -> assertThat(cell.prefWidth(-1)).as(cell.getText()).isLessThanOrEqualTo(list.getWidth()));
-                assertThat(window.lookup("#dialog GridPane > .label").queryAllAs(Labeled.class)).isNotEmpty()
-                        .allSatisfy(label -> assertThat(label.prefWidth(-1)).as(label.getText()).isLessThanOrEqualTo(label.getWidth()));
-            }
-        }, KeyCode.ESCAPE);
-    }
-
-    @Test
-    void aTemplateIsForACurrentDistribution() throws Exception {
-        Optional<Design> created = answered(new TemplateChoice(dialogs)::ask, () -> {}, KeyCode.ENTER);
-
-        assertThat(created.map(Distributions::of)).contains("debian-13");
     }
 
     @Test

@@ -89,7 +89,7 @@ class WelcomePageTest {
 
     @Test
     void theWaysToStartHaveDistinctLabels() {
-        List<String> labels = Stream.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE)
+        List<String> labels = Stream.of(Command.NEW, Command.NEW_EMPTY, Command.PLAN)
                 .map(command -> command.text().replace("…", "")).toList();
 
         assertThat(labels).allSatisfy(label -> assertThat(labels).filteredOn(other -> other.startsWith(label)).hasSize(1));

@@ -1,14 +1,19 @@
 package org.quorate.app.dialog.blueprint;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.blueprint.Blueprint;
 import org.quorate.blueprint.Blueprints;
 import org.quorate.blueprint.Combination;
 import org.quorate.blueprint.Distributions;
 import org.quorate.blueprint.ExistingCluster;
 import org.quorate.blueprint.Parameter;
+import org.quorate.model.DistributionDefaults;
+import org.quorate.template.Template;
+import org.quorate.template.Templates;
 
 /// Holds the choices in the dialog. Entered values survive a change of workload or platform.
 final class BlueprintChoice {
@@ -16,7 +21,10 @@ final class BlueprintChoice {
     private final Blueprints blueprints;
     private final Optional<ExistingCluster> existing;
     private final Map<String, String> entered = new HashMap<>();
-    private Blueprint workload;
+    /// Each template has its own numbers: its `nodes` is a count with its own limits, not a list of names.
+    private final Map<Template, Map<String, String>> counts = new HashMap<>();
+    private final List<Starter> starters;
+    private Starter starter;
     private Optional<Blueprint> wantedPlatform = Optional.empty();
     private boolean adding;
 
@@ -24,7 +32,9 @@ final class BlueprintChoice {
     BlueprintChoice(Blueprints blueprints, Optional<ExistingCluster> existing) {
         this.blueprints = blueprints;
         this.existing = existing;
-        workload = blueprints.all(Blueprint.Kind.WORKLOAD).getFirst();
+        starters = Stream.<Starter>concat(Templates.all().stream().map(Starter.OfTemplate::of),
+                blueprints.all(Blueprint.Kind.WORKLOAD).stream().map(Starter.OfWorkload::new)).toList();
+        starter = starters.getFirst();
     }
 
     Blueprints blueprints() {
@@ -41,17 +51,25 @@ final class BlueprintChoice {
 
     void setAdding(boolean wanted) {
         adding = wanted && canAdd();
+        if (!offered().contains(starter)) {
+            starter = offered().getFirst();
+        }
     }
 
-    Blueprint workload() {
-        return workload;
+    /// A template cannot be added to a design.
+    List<Starter> offered() {
+        return starters.stream().filter(each -> !adding || each instanceof Starter.OfWorkload).toList();
     }
 
-    void setWorkload(Blueprint chosen) {
-        workload = chosen;
+    Starter starter() {
+        return starter;
     }
 
-    Optional<Blueprint> platform() {
+    void setStarter(Starter chosen) {
+        starter = chosen;
+    }
+
+    Optional<Blueprint> platform(Blueprint workload) {
         return designPlatform().or(() -> wantedPlatform.filter(wanted -> workload.refusal(wanted).isEmpty()))
                 .or(() -> blueprints.platforms(workload).stream().findFirst());
     }
@@ -61,23 +79,42 @@ final class BlueprintChoice {
     }
 
     /// Returns the reason why a platform cannot be chosen.
-    Optional<String> refusal(Blueprint platform) {
+    Optional<String> refusal(Blueprint workload, Blueprint platform) {
         return designPlatform().filter(own -> !own.equals(platform)).map(own -> "The design's platform is " + own.title() + ".")
                 .or(() -> workload.refusal(platform).map(_ -> "Not all platforms are supported. " + workload.content().otherPlatforms()));
     }
 
     /// An empty value restores the default, except that an empty distribution is "not specified".
     void enter(String parameter, String value) {
-        if (value.isBlank() && !parameter.equals(Distributions.PARAMETER)) {
-            entered.remove(parameter);
+        boolean isDistribution = parameter.equals(Distributions.PARAMETER);
+        Map<String, String> values = starter instanceof Starter.OfTemplate card && !isDistribution ? countsOf(card.template()) : entered;
+        if (value.isBlank() && !isDistribution) {
+            values.remove(parameter);
         } else {
-            entered.put(parameter, value);
+            values.put(parameter, value);
         }
     }
 
+    private Map<String, String> countsOf(Template template) {
+        return counts.computeIfAbsent(template, _ -> new HashMap<>());
+    }
+
     /// @throws BlueprintException if the workload and the platform do not combine
-    BlueprintRequest request() {
-        Combination combination = blueprints.combine(workload, platform().map(Blueprint::name));
+    DesignRequest request() {
+        return switch (starter) {
+            case Starter.OfTemplate card -> request(card.template());
+            case Starter.OfWorkload card -> request(card.workload());
+        };
+    }
+
+    private TemplateRequest request(Template template) {
+        Map<String, String> values = new HashMap<>(countsOf(template));
+        values.put(Distributions.PARAMETER, entered.getOrDefault(Distributions.PARAMETER, DistributionDefaults.defaultId()));
+        return new TemplateRequest(template, Map.copyOf(values));
+    }
+
+    private BlueprintRequest request(Blueprint workload) {
+        Combination combination = blueprints.combine(workload, platform(workload).map(Blueprint::name));
         Map<String, String> values = new HashMap<>(entered);
         values.keySet().retainAll(combination.parameters(adding).stream().map(Parameter::name).toList());
         return new BlueprintRequest(combination, Map.copyOf(values), existing.filter(_ -> adding));

@@ -19,15 +19,16 @@ import org.quorate.model.Design;
 import org.quorate.profile.Places;
 import org.quorate.rules.Checker;
 
-/// Opens the Blueprints dialog, for a new cluster or for the open design.
+/// Opens the dialog that starts a design or adds a workload to the open one.
 ///
-/// @param begin replaces the open design with a new one
+/// @param begin             replaces the open design with a new one
+/// @param beginWithTemplate the same for a design that needs no saving until it is edited
 public record BlueprintCommands(DesignSession session, Actions actions, Tasks tasks, Dialogs dialogs, ObservableValue<Theme> theme,
-        Function<Design, Checker> checker, Consumer<Design> begin) {
+        Function<Design, Checker> checker, Consumer<Design> begin, Consumer<Design> beginWithTemplate) {
 
     /// @param layers the work area, and what floats above it
     public void bind(StackPane layers) {
-        actions.bind(Command.NEW_CLUSTER, () -> open(layers, false));
+        actions.bind(Command.NEW, () -> open(layers, false));
         actions.bind(Command.INSERT_WORKLOAD, () -> open(layers, true));
     }
 

@@ -26,23 +26,24 @@ import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.blueprint.Addition;
+import org.quorate.blueprint.Blueprint;
 import org.quorate.blueprint.BlueprintException;
-import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 
-/// The Blueprints dialog: workload cards, parameters and a live preview. The design changes only with the main button.
+/// Starts a design, or adds a workload to one. Shows the cards of templates and workloads, their parameters and a live preview.
 final class BlueprintDialog extends VBox {
 
     private final BlueprintChoice choice;
     private final BlueprintCommands window;
     private final Newest previewing;
-    private final WorkloadCards cards;
+    private final StarterCards cards;
     private final PlatformButtons platforms;
     private final ParameterForm form = new ParameterForm(this::enter);
     private final PreviewPane preview;
     private final Label title = Labels.of("", "blueprint-title");
     private final Label summary = Labels.of("");
+    private final Hyperlink sources = new Hyperlink("Sources", Icons.of("mdi2b-book-open-variant", "link-icon"));
     private final Button apply = Buttons.of("", () -> attempt(this::apply));
     private Subscription shown = Subscription.EMPTY;
 
@@ -50,7 +51,7 @@ final class BlueprintDialog extends VBox {
         this.choice = choice;
         this.window = window;
         previewing = new Newest(window.tasks());
-        cards = new WorkloadCards(choice, this::rebuild);
+        cards = new StarterCards(choice, this::rebuild);
         platforms = new PlatformButtons(choice, this::rebuild);
         preview = new PreviewPane(window.theme().getValue(), new PendingMark(previewing.freshness()));
         setId("blueprint-dialog");
@@ -85,9 +86,9 @@ final class BlueprintDialog extends VBox {
         HBox end = new HBox(Buttons.icon("blueprint-close", "mdi2c-close", "Close", this::close));
         end.getStyleClass().add("sheet-header-end");
         Label title = Labels.of("", "sheet-title");
-        title.textProperty().bind(add.selectedProperty().map(adding -> (adding ? Command.INSERT_WORKLOAD : Command.NEW_CLUSTER).title()));
+        title.textProperty().bind(add.selectedProperty().map(adding -> adding ? Command.INSERT_WORKLOAD.title() : "New design"));
         VBox words = new VBox(3, title,
-                Labels.of("Choose a workload and a platform. You can change everything later.", "muted"));
+                Labels.of("Choose where to start. You can change everything later.", "muted"));
         words.setMinWidth(USE_PREF_SIZE);
         HBox header = new HBox(words, new Spacer(), modes, end);
         header.getStyleClass().add("sheet-header");
@@ -95,10 +96,8 @@ final class BlueprintDialog extends VBox {
     }
 
     private Region body() {
-        Hyperlink sources = new Hyperlink("Sources", Icons.of("mdi2b-book-open-variant", "link-icon"));
         sources.setId("blueprint-sources");
-        sources.setOnAction(_ -> attempt(request -> window.dialogs().tell("Sources of " + choice.workload().title(),
-                String.join("\n\n", request.combination().sources()))));
+        sources.setOnAction(_ -> attempt(this::tellSources));
         HBox head = new HBox(title, new Spacer(), sources);
         head.setAlignment(Pos.CENTER_LEFT);
         VBox values = new VBox(6, head, platforms, form);
@@ -115,9 +114,6 @@ final class BlueprintDialog extends VBox {
     }
 
     private Region footer() {
-        Hyperlink empty = new Hyperlink("Start with an empty design");
-        empty.setId("blueprint-empty");
-        empty.setOnAction(_ -> begin(Design.EMPTY));
         Button cancel = Buttons.of("Cancel", this::close);
         cancel.setId("blueprint-cancel");
         apply.setId("blueprint-apply");
@@ -127,9 +123,26 @@ final class BlueprintDialog extends VBox {
         summary.setPrefWidth(0);
         summary.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(summary, Priority.ALWAYS);
-        HBox footer = new HBox(summary, empty, cancel, apply);
+        HBox footer = new HBox(summary, link(Command.NEW_EMPTY), link(Command.PLAN), cancel, apply);
         footer.getStyleClass().add("sheet-footer");
         return footer;
+    }
+
+    /// Offers a way to start that has no card.
+    private Hyperlink link(Command command) {
+        Hyperlink link = new Hyperlink(command.text());
+        link.setId("blueprint-" + command.id());
+        link.setOnAction(_ -> {
+            close();
+            window.actions().run(command);
+        });
+        return link;
+    }
+
+    private void tellSources(DesignRequest request) {
+        if (request instanceof BlueprintRequest workload) {
+            window.dialogs().tell("Sources of " + choice.starter().title(), String.join("\n\n", workload.combination().sources()));
+        }
     }
 
     private void pressed(KeyEvent event) {
@@ -145,15 +158,20 @@ final class BlueprintDialog extends VBox {
     private void setAdding(boolean adding) {
         choice.setAdding(adding);
         apply.setText(adding ? "Add workload" : "Create cluster");
+        cards.filter();
         rebuild();
     }
 
     private void rebuild() {
-        title.setText(choice.workload().title());
-        platforms.update();
+        title.setText(choice.starter().title());
+        platforms.setVisible(choice.starter() instanceof Starter.OfWorkload);
+        sources.setVisible(platforms.isVisible());
+        if (choice.starter() instanceof Starter.OfWorkload(Blueprint workload)) {
+            platforms.update(workload);
+        }
         form.show(List.of());
         attempt(request -> {
-            form.show(request.combination().parameters(choice.isAdding()));
+            form.show(request.parameters());
             update(request);
         });
     }
@@ -163,7 +181,7 @@ final class BlueprintDialog extends VBox {
         attempt(this::update);
     }
 
-    private void update(BlueprintRequest request) {
+    private void update(DesignRequest request) {
         form.fill(request);
         form.markInvalid("");
         apply.setDisable(false);
@@ -176,33 +194,34 @@ final class BlueprintDialog extends VBox {
                     preview.show(result);
                     summary.setText(result.summary());
                 };
-            } catch (BlueprintException wrong) {
+            } catch (IllegalArgumentException wrong) {
                 return () -> refuse(wrong);
             }
         }, Runnable::run);
     }
 
-    private void attempt(Consumer<BlueprintRequest> action) {
+    private void attempt(Consumer<DesignRequest> action) {
         try {
             action.accept(choice.request());
-        } catch (BlueprintException wrong) {
+        } catch (IllegalArgumentException wrong) {
             refuse(wrong);
         }
     }
 
-    private void refuse(BlueprintException wrong) {
+    private void refuse(IllegalArgumentException wrong) {
         previewing.forget();
-        preview.refuse(wrong.reason());
-        form.markInvalid(wrong.parameter());
+        preview.refuse(String.valueOf(wrong.getMessage()));
+        form.markInvalid(wrong instanceof BlueprintException value ? value.parameter() : "");
         summary.setText("Correct the error to continue.");
         apply.setDisable(true);
     }
 
-    private void apply(BlueprintRequest request) {
+    private void apply(DesignRequest request) {
         Addition result = request.result();
-        String label = "Add " + choice.workload().title();
+        String label = "Add " + choice.starter().title();
         if (!choice.isAdding()) {
-            begin(result.design());
+            close();
+            (request instanceof TemplateRequest ? window.beginWithTemplate() : window.begin()).accept(result.design());
         } else if (confirmed(label, result.changes()) && window.session().design().equals(request.before())) {
             close();
             window.session().commit(Edit.of(label, _ -> result.design()));
@@ -215,10 +234,5 @@ final class BlueprintDialog extends VBox {
         list.setFitToWidth(true);
         list.setPrefSize(640, 180);
         return changes.isEmpty() || window.dialogs().confirm(label + " with these changes?", list, "Add");
-    }
-
-    private void begin(Design design) {
-        close();
-        window.begin().accept(design);
     }
 }

@@ -41,11 +41,11 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         }
     }
 
-    static BlueprintPreview of(BlueprintRequest request, Checker checker) {
+    static BlueprintPreview of(DesignRequest request, Checker checker) {
         Addition result = request.result();
         Design before = request.before();
         Design after = result.design();
-        boolean adding = request.existing().isPresent();
+        boolean adding = request.isAdding();
         Facts facts = Facts.withoutFixes(checker.described(after).topology(), Optional.empty());
         List<Line> lines = new ArrayList<>();
         result.warnings().forEach(slip -> lines.add(Line.of(Severity.WARNING, slip)));
@@ -55,7 +55,7 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
         result.changes().forEach(change -> lines.add(Line.of(Severity.WARNING, change)));
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         after.scenarios().stream().skip(before.scenarios().size()).forEach(scenario -> lines.add(verdict(whatIf, scenario)));
-        request.combination().examples(request.entered(), adding)
+        request.examples()
                 .forEach(parameter -> lines.add(Line.of(Severity.WARNING, "Enter the " + parameter.label() + " before you export.")));
         if (!adding && Distributions.of(after).isEmpty()) {
             lines.add(Line.of(Severity.INFO, "Choose the distribution to get its versions, agents and paths."));

@@ -65,8 +65,8 @@ final class ParameterForm extends VBox {
         }
     }
 
-    void fill(BlueprintRequest request) {
-        Map<String, String> values = request.combination().values(request.entered(), request.existing());
+    void fill(DesignRequest request) {
+        Map<String, String> values = request.values();
         filling = true;
         fields.forEach((parameter, field) -> {
             String value = values.getOrDefault(parameter.name(), "");
@@ -104,6 +104,8 @@ final class ParameterForm extends VBox {
         entry.setPrefWidth(0);
         HBox.setHgrow(entry, Priority.ALWAYS);
         Label label = Labels.of(parameter.label(), "muted", "blueprint-label");
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
         label.setLabelFor(field);
         HBox row = new HBox(label, entry);
         row.setAlignment(parameter.pairs() ? Pos.BASELINE_LEFT : Pos.CENTER_LEFT);

@@ -35,16 +35,17 @@ final class PlatformButtons extends VBox {
             });
             buttons.put(platform, button);
         }
+        managedProperty().bind(visibleProperty());
         reason.managedProperty().bind(reason.textProperty().isNotEmpty());
         getChildren().addAll(Labels.of("Platform", "strong", "blueprint-section"),
                 new FlowPane(6, 6, buttons.values().toArray(ToggleButton[]::new)), reason);
     }
 
-    void update() {
+    void update(Blueprint workload) {
         buttons.forEach((platform, button) -> {
-            button.setSelected(choice.platform().equals(Optional.of(platform)));
-            button.setDisable(choice.refusal(platform).isPresent());
+            button.setSelected(choice.platform(workload).equals(Optional.of(platform)));
+            button.setDisable(choice.refusal(workload, platform).isPresent());
         });
-        reason.setText(buttons.keySet().stream().flatMap(platform -> choice.refusal(platform).stream()).findFirst().orElse(""));
+        reason.setText(buttons.keySet().stream().flatMap(platform -> choice.refusal(workload, platform).stream()).findFirst().orElse(""));
     }
 }

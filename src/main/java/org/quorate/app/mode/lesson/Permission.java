@@ -17,7 +17,7 @@ import org.quorate.lesson.Step;
 final class Permission {
 
     private static final Set<Command> HARMLESS =
-            EnumSet.of(Command.NEW, Command.NEW_EMPTY, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
+            EnumSet.of(Command.NEW, Command.NEW_EMPTY, Command.PLAN, Command.OPEN,
                     Command.IMPORT, Command.IMPORT_FILES, Command.IMPORT_FOLDER,
                     Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
                     Command.PREVIOUS_PANEL);

@@ -2,26 +2,31 @@ package org.quorate.app.dialog.blueprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.blueprint.Distributions;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Site;
+import org.quorate.template.Template;
+import org.quorate.template.Templates;
 
 @ExtendWith(WindowExtension.class)
 class BlueprintDialogTest {
 
     @Test
     void aDatabaseInTwoZonesIsCreatedAndItsScenariosRun(TestWindow window) throws Exception {
-        window.run(Command.NEW_CLUSTER);
+        window.run(Command.NEW);
         window.write("pgsqlms");
         window.clickOn("#platform-azure");
         type(window, "nodes", "db1, db2");
@@ -41,7 +46,8 @@ class BlueprintDialogTest {
 
     @Test
     void theDistributionHasADefaultAndCanBeLeftOut(TestWindow window) throws Exception {
-        window.run(Command.NEW_CLUSTER);
+        window.run(Command.NEW);
+        window.write("pgsqlms");
         ComboBox<String> distribution = window.lookup("#blueprint-value-distribution").queryComboBox();
         assertThat(distribution.getValue()).isEqualTo("debian-13");
 
@@ -54,7 +60,8 @@ class BlueprintDialogTest {
 
     @Test
     void valuesSurviveAnotherCardAndABadOneBlocksTheButton(TestWindow window) throws Exception {
-        window.run(Command.NEW_CLUSTER);
+        window.run(Command.NEW);
+        Templates.all().forEach(_ -> window.tap(KeyCode.RIGHT));
         assertThat(window.lookup("#platform-aws").query().isDisabled()).isTrue();
         type(window, "nodes", "alone");
         window.tap(KeyCode.RIGHT);
@@ -70,6 +77,7 @@ class BlueprintDialogTest {
         window.open(TestWindow.threeNodes());
         Design before = window.design();
         window.run(Command.INSERT_WORKLOAD);
+        assertThat(window.lookup("#starter-two-node-qdevice").tryQuery()).isEmpty();
         window.write("mssql");
         window.dialogs().willAnswer("Cancel", "Add");
         window.fire("#blueprint-apply");
@@ -82,7 +90,7 @@ class BlueprintDialogTest {
 
     @Test
     void aRangeIsListedAsPairs(TestWindow window) throws Exception {
-        window.run(Command.NEW_CLUSTER);
+        window.run(Command.NEW);
         window.write("lustre");
 
         type(window, "oss", "oss[09-12]");
@@ -90,6 +98,42 @@ class BlueprintDialogTest {
         assertThat(window.lookup("#blueprint-pairs-oss").<String>queryListView().getItems())
                 .containsExactly("oss09 and oss10", "oss11 and oss12");
         window.tap(KeyCode.ESCAPE);
+    }
+
+    @Test
+    void aTemplateTakesItsNumbersAndACurrentDistribution(TestWindow window) throws Exception {
+        window.run(Command.NEW);
+        window.write("pgsqlms");
+        type(window, "nodes", "db1, db2");
+        Frames.after(() -> window.lookup("#blueprint-search").queryTextInputControl().setText("template guest"));
+        assertThat(window.lookup("#blueprint-value-nodes").queryTextInputControl().getText()).isEqualTo("3");
+
+        for (String wrong : List.of("4", "17", "many")) {
+            type(window, "nodes", wrong);
+            Frames.until(() -> window.lookup("#blueprint-apply").query().isDisabled());
+        }
+        type(window, "nodes", "5");
+        window.fire("#blueprint-apply");
+
+        assertThat(window.design().topology().all(ClusterNode.class)).hasSize(5);
+        assertThat(Distributions.of(window.design())).isEqualTo("debian-13");
+    }
+
+    @Test
+    void nothingIsCutOffForATemplate(TestWindow window) throws Exception {
+        window.run(Command.NEW);
+        for (Template template : Templates.all()) {
+            assertThat(window.lookup("#starter-" + template.name() + " > .label").queryAllAs(Labeled.class)).hasSize(2)
+                    .allSatisfy(BlueprintDialogTest::assertIsWhole);
+            assertThat(window.lookup(".blueprint-label").queryAllAs(Labeled.class)).hasSize(template.parameters().size() + 1)
+                    .allSatisfy(BlueprintDialogTest::assertIsWhole);
+            window.tap(KeyCode.RIGHT);
+        }
+        window.tap(KeyCode.ESCAPE);
+    }
+
+    private static void assertIsWhole(Labeled label) {
+        assertThat(((Text) label.lookup(".text")).getText()).isEqualTo(label.getText());
     }
 
     private static void type(TestWindow window, String parameter, String value) {

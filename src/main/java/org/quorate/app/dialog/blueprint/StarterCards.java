@@ -1,6 +1,6 @@
 package org.quorate.app.dialog.blueprint;
 
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javafx.css.PseudoClass;
@@ -12,26 +12,24 @@ import javafx.scene.layout.TilePane;
 import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Fields;
 import org.quorate.app.widget.control.Labels;
-import org.quorate.blueprint.Blueprint;
 
 /// The left side of the dialog. The search field keeps the focus: typing filters the cards, and arrow keys choose one.
-final class WorkloadCards extends VBox {
+final class StarterCards extends VBox {
 
     private static final double GAP = 12;
     private static final double NARROWEST_CARD = 160;
 
-    private final TextField search = Fields.search("blueprint-search", "Search workloads and resource agents");
+    private final TextField search = Fields.search("blueprint-search", "Search by name or resource agent");
     private final TilePane tiles = new TilePane(GAP, GAP);
     private final ScrollPane scrolled = new ScrollPane(tiles);
-    private final Map<Blueprint, VBox> cards = new LinkedHashMap<>();
+    private final Map<Starter, VBox> cards = new HashMap<>();
     private final BlueprintChoice choice;
     private final Runnable changed;
-    private List<Blueprint> shown = List.of();
+    private List<Starter> shown = List.of();
 
-    WorkloadCards(BlueprintChoice choice, Runnable changed) {
+    StarterCards(BlueprintChoice choice, Runnable changed) {
         this.choice = choice;
         this.changed = changed;
-        choice.blueprints().all(Blueprint.Kind.WORKLOAD).forEach(workload -> cards.put(workload, card(workload)));
         scrolled.setFitToWidth(true);
         scrolled.viewportBoundsProperty().subscribe(room -> {
             int columns = Math.max(1, (int) ((room.getWidth() + GAP) / (NARROWEST_CARD + GAP)));
@@ -45,31 +43,32 @@ final class WorkloadCards extends VBox {
         getChildren().addAll(search, scrolled);
         choice.blueprints().unusable().values().stream().limit(3)
                 .forEach(errors -> getChildren().add(Labels.wrapped(errors.lines().findFirst().orElse(""), "blueprint-error")));
-        mark();
     }
 
     void focusSearch() {
         search.requestFocus();
     }
 
-    private VBox card(Blueprint workload) {
-        VBox card = new VBox(new ThumbnailView(workload.content().picture()), Labels.of(workload.title(), "strong"),
-                Labels.wrapped(workload.content().summary(), "muted"));
-        card.setId("workload-" + workload.name());
+    private VBox card(Starter starter) {
+        VBox card = new VBox(new ThumbnailView(starter.picture()), Labels.of(starter.title(), "strong"),
+                Labels.wrapped(starter.summary(), "muted"));
+        card.setId("starter-" + starter.name());
         card.getStyleClass().addAll("welcome-card", "blueprint-card");
         card.setOnMouseClicked(_ -> {
-            choose(workload);
+            choose(starter);
             focusSearch();
         });
         return card;
     }
 
-    private void filter(String text) {
-        shown = cards.keySet().stream().filter(workload -> workload.matches(text)).toList();
-        tiles.getChildren().setAll(shown.stream().map(cards::get).toList());
+    /// Lists the cards that are offered and match the search.
+    void filter() {
+        shown = choice.offered().stream().filter(starter -> starter.matches(search.getText())).toList();
+        tiles.getChildren().setAll(shown.stream().map(starter -> cards.computeIfAbsent(starter, this::card)).toList());
+        mark();
         if (shown.isEmpty()) {
-            tiles.getChildren().add(Labels.of("No workload matches.", "muted"));
-        } else if (!shown.contains(choice.workload())) {
+            tiles.getChildren().add(Labels.of("Nothing matches.", "muted"));
+        } else if (!shown.contains(choice.starter())) {
             choose(shown.getFirst());
         }
     }
@@ -84,7 +83,7 @@ final class WorkloadCards extends VBox {
             default -> 0;
         };
         if (step != 0 && !shown.isEmpty() && !event.isShiftDown() && !event.isShortcutDown()) {
-            int index = Math.clamp(shown.indexOf(choice.workload()) + (long) step, 0, shown.size() - 1);
+            int index = Math.clamp(shown.indexOf(choice.starter()) + (long) step, 0, shown.size() - 1);
             int row = index / columns;
             choose(shown.get(index));
             scrolled.setVvalue((double) row / Math.max(1, Math.ceilDiv(shown.size(), columns) - 1));
@@ -92,15 +91,15 @@ final class WorkloadCards extends VBox {
         }
     }
 
-    private void choose(Blueprint workload) {
-        choice.setWorkload(workload);
+    private void choose(Starter starter) {
+        choice.setStarter(starter);
         mark();
         changed.run();
     }
 
     private void mark() {
-        cards.forEach((workload, card) -> card.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"),
-                workload.equals(choice.workload())));
-        search.setAccessibleHelp("Selected workload: " + choice.workload().title());
+        cards.forEach((starter, card) -> card.pseudoClassStateChanged(PseudoClass.getPseudoClass("selected"),
+                starter.equals(choice.starter())));
+        search.setAccessibleHelp("Selected: " + choice.starter().title());
     }
 }
