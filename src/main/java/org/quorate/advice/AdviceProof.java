@@ -62,10 +62,8 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
-        Purchases purchases = new Purchases(unchanged.facts(), changed.facts());
-        List<String> notes = Stream.concat(changed.candidates().flatMap(each -> each.notes().stream()), purchases.lackingOutlets())
-                .distinct().toList();
-        AdvicePrice price = new AdvicePrice(purchases.phrases(),
+        List<String> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
+        AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts(), changed.facts()).phrases(),
                 Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), notes, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();

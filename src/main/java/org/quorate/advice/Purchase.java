@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
-import org.quorate.export.change.StorageKind;
+import org.quorate.analysis.storage.StorageKind;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -65,20 +65,16 @@ record Purchase(List<ElementId> ids, Topology before, Optional<ElementId> refuge
         List<Element> housed = after.all(Element.class)
                 .filter(each -> !(each instanceof Pdu) && before.find(each.id()).isEmpty() && isAmong(PlaceTree.place(each), ids)).toList();
         boolean housesQnetd = housed.stream().anyMatch(each -> each instanceof QuorumDevice || isQnetdHost(each, after));
+        List<ElementId> avoided = housesQnetd
+                ? Facts.of(after).nodes().clusterNodes().stream().flatMap(node -> node.machine().stream()).toList() : List.of();
         PlaceTree places = PlaceTree.of(after);
         List<Purchase> purchases = after.all(Rack.class)
                 .filter(rack -> !ids.contains(rack.id()) && housed.stream().anyMatch(each -> places.site(each).equals(rack.site())))
-                .map(Rack::id).filter(rack -> !housesQnetd || !hasClusterNode(rack, after))
+                .map(Rack::id).filter(rack -> avoided.stream().noneMatch(machine -> places.isIn(machine, rack)))
                 .sorted(Comparator.comparingLong(rack -> after.all(SharedStorage.class).filter(each -> places.isIn(each.id(), rack))
                         .count()))
                 .limit(MOST_REFUGES).map(rack -> new Purchase(ids, before, Optional.of(rack))).toList();
         return purchases.isEmpty() ? List.of(new Purchase(ids, before, Optional.empty())) : purchases;
-    }
-
-    private static boolean hasClusterNode(ElementId rack, Topology topology) {
-        PlaceTree places = PlaceTree.of(topology);
-        return Facts.of(topology).nodes().clusterNodes().stream().flatMap(node -> node.machine().stream())
-                .anyMatch(machine -> places.isIn(machine, rack));
     }
 
     /// Returns empty if it is gone already, or other hardware would have no place, power or network.

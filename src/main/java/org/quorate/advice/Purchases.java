@@ -15,7 +15,7 @@ import org.quorate.export.change.HardwareChange.Repowered;
 import org.quorate.export.change.HardwareChange.Resized;
 import org.quorate.export.change.HardwareChanges;
 import org.quorate.export.change.HardwareMatch;
-import org.quorate.export.change.StorageKind;
+import org.quorate.analysis.storage.StorageKind;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
@@ -79,19 +79,6 @@ final class Purchases {
     long watchdogs() {
         return before.all(Host.class).filter(host -> host.watchdog().isEmpty())
                 .filter(host -> after.find(host.id(), Host.class).flatMap(Host::watchdog).isPresent()).count();
-    }
-
-    /// Returns a sentence for each PDU that gains power cords, and then has more cords than outlets.
-    Stream<String> lackingOutlets() {
-        return after.all(Pdu.class).filter(pdu -> pdu.outlets().isPresent())
-                .filter(pdu -> cords(pdu, after) > Math.max(cords(pdu, before), pdu.outlets().orElseThrow()))
-                .map(pdu -> "%s has too few outlets for the new power cords. Buy another PDU for its feed, or a larger one."
-                        .formatted(pdu.name()));
-    }
-
-    private static long cords(Pdu pdu, Topology topology) {
-        return topology.all(Equipment.class).flatMap(each -> each.supplies().stream())
-                .filter(cord -> cord.source().equals(Optional.of(pdu.id()))).count();
     }
 
     private long cablesOfNewObjects() {

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
+import org.quorate.simulate.fencing.PowerSources;
 
 /// A plan agrees with its own notes, and says each thing in the step that needs it.
 class CoherentPlanTest {
@@ -43,8 +45,10 @@ class CoherentPlanTest {
     }
 
     @Test
-    void aFullPduIsNamed() throws IOException {
-        assertThat(texts(plan(draft("full-pdu")).steps().getFirst())).anyMatch(text -> text.contains("strip has too few outlets"));
+    void aFullPduGetsNoFurtherCord() throws IOException {
+        Topology topology = finished(plan(draft("full-pdu")));
+
+        assertThat(topology.all(Pdu.class)).hasSize(2).allMatch(pdu -> new PowerSources(Facts.of(topology)).freeOutlets(pdu) >= 0);
     }
 
     @Test

@@ -149,7 +149,7 @@ final class AddNode implements StandardDesign {
     }
 
     /// Adjusts the quorum options that depend on the number of cluster nodes.
-    private static Design withFittingQuorum(Design design, int added) {
+    static Design withFittingQuorum(Design design, int added) {
         Optional<String> expected = Optional.ofNullable(design.topology().cluster().corosync().quorum().get("expected_votes"))
                 .flatMap(Numbers::integer).map(votes -> Integer.toString(votes + added));
         Design adjusted = Changes.quorumOption(Changes.quorumOption(design, "two_node", Optional.empty()), "expected_votes", expected);

@@ -63,7 +63,7 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     }
 
     private Edit completed(Design design) {
-        return Consequences.added(edit, design, _ -> false, UnaryOperator.identity());
+        return OverflowPdus.added(Consequences.added(edit, design, _ -> false, UnaryOperator.identity()), design);
     }
 
     Candidate needing(String sentence) {

@@ -28,8 +28,8 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));
             case QUORUM -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new SecondSupply(), new SecondFeed(), new MoveDependency(),
-                    new AddSiteLink(), new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddQuorumDevice(),
-                    new KeepDeviceVotes(), MoveHost.WITHIN_SITE, new SpreadOverRacks(), new TwoRooms()),
+                    new AddSiteLink(), new MoveCable(), new SecondPath(), new AddSwitch(), new MoveQuorumDevice(), new AddOmittedNode(),
+                    new AddQuorumDevice(), new KeepDeviceVotes(), MoveHost.WITHIN_SITE, new SpreadOverRacks(), new TwoRooms()),
                     List.of(MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
             case FENCING -> new Cures(List.of(new MovePowerCord(), new UseSpareDevice(), new AddFenceDevice(), FINDING, new AwaitWatchdog(),
                     new FenceTogether(), new SecondSupply(), new SecondFeed(), new FenceBySbdDisk(), new FenceByWatchdog(), new TwoRooms(),
@@ -51,7 +51,7 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                     List.of(new MovePowerCord(), new UseRedundantAddress(), new MoveCable(), new SecondSupply(), new SecondFeed(),
                             new SecondPath(), new AddSwitch()));
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
-            case WAIT_FOR_ALL -> new Cures(List.of(new AddQuorumDevice()), List.of(FINDING, new AddNode()));
+            case WAIT_FOR_ALL -> new Cures(List.of(new AddOmittedNode(), new AddQuorumDevice()), List.of(FINDING, new AddNode()));
             case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddNode()));
             case TWO_WRITERS -> new Cures(List.of(FINDING), List.of(new EnableFencing()));
             case FAULT, SETTING, TIMEOUT, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);

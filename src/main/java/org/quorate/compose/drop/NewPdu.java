@@ -15,7 +15,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.fencing.PowerSources;
 
-/// Creates a PDU like an existing one, in the same rack and on another feed.
+/// Creates a PDU like an existing one, in the same rack.
 public final class NewPdu {
 
     private static final Pattern FIRST_LETTER = Pattern.compile("(?<![A-Za-z])[aA](?![A-Za-z])");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.storage.StorageKind;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Fresh;
 import org.quorate.compose.Offer;
@@ -167,8 +168,8 @@ final class NewPlace {
             return Verdict.refused("Shared storage must be in a rack or a site");
         }
         List<SharedStorage> arrays = draft.all(SharedStorage.class).filter(each -> !PlaceTree.of(draft.topology()).isInMachine(each)).toList();
-        // An array is not named after the small targets that only hold an SBD disk.
-        String name = fresh.next(arrays.stream().map(Element::name).filter(each -> !each.startsWith("sbd-")), "san-1");
+        String name = fresh.next(arrays.stream().filter(each -> StorageKind.of(each, draft.topology()) == StorageKind.ARRAY).map(Element::name),
+                "san-1");
         String protocol = arrays.stream().flatMap(each -> each.protocol().stream()).findFirst().orElse("iSCSI");
         SharedStorage storage = StorageCables.addedTo(new SharedStorage(fresh.id(SharedStorage.class, name), name, place.map(Element::id),
                 Optional.of(protocol), List.of(), List.of(), List.of()), draft.design());

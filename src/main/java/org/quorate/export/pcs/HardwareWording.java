@@ -18,7 +18,7 @@ import org.quorate.export.change.HardwareChange.Replaced;
 import org.quorate.export.change.HardwareChange.Repowered;
 import org.quorate.export.change.HardwareChange.Resized;
 import org.quorate.export.change.HardwareChange.Unconfirmed;
-import org.quorate.export.change.StorageKind;
+import org.quorate.analysis.storage.StorageKind;
 import org.quorate.export.pcs.HardwareTask.Outage;
 import org.quorate.export.pcs.HardwareTask.Stage;
 import org.quorate.model.ClusterNode;

@@ -42,6 +42,11 @@ public final class PowerSources {
         }
     }
 
+    /// Returns the number of outlets without a power cord. It is negative if there are too many cords, and large if the size is unknown.
+    public int freeOutlets(Pdu pdu) {
+        return pdu.outlets().orElse(Integer.MAX_VALUE) - cords.getOrDefault(pdu.id(), 0);
+    }
+
     void occupy(PowerSupply supply) {
         supply.source().ifPresent(source -> {
             cords.merge(source, 1, Integer::sum);
@@ -88,7 +93,7 @@ public final class PowerSources {
         Optional<PhysicalElement> pdu = topology.all(Pdu.class)
                 .filter(each -> each.rack().equals(rack) || (present.isPresent() && each.rack().equals(present.get().rack())))
                 .filter(each -> works.test(each.id()) && !origins.contains(origin(each.id())) && (!needsFeed || each.feed().isPresent()))
-                .filter(each -> cords.getOrDefault(each.id(), 0) < each.outlets().orElse(Integer.MAX_VALUE))
+                .filter(each -> freeOutlets(each) > 0)
                 .min(Comparator.comparing((Pdu each) -> !each.rack().equals(rack)).thenComparing(each -> device(each.id()).isEmpty()))
                 .map(PhysicalElement.class::cast);
         return pdu.isPresent() || present.isPresent() ? pdu : independentFeed(equipment, works).map(PhysicalElement.class::cast);

@@ -1,16 +1,22 @@
 package org.quorate.rules.quorum.device;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
+import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalImpact;
@@ -52,7 +58,25 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
         return member.or(() -> managed).stream()
                 .map(where -> Problem.of("The qnetd host of quorum device %s is %s, which is part of this cluster."
                         .formatted(device.name(), where), device.id()).at("host")
-                        .because("If %s fails or is powered off, the cluster also loses the vote of the quorum device.".formatted(where)));
+                        .because("If %s fails or is powered off, the cluster also loses the vote of the quorum device.".formatted(where)))
+                .map(problem -> addressOfPlace(facts, device).map(problem::choice).orElse(problem));
+    }
+
+    /// If the design places qnetd on a machine outside the cluster, only the address is wrong.
+    private static Optional<Edit> addressOfPlace(Facts facts, QuorumDevice device) {
+        Machine place = facts.topology().find(device.place(), Machine.class).orElse(null);
+        if (place == null || facts.nodes().role(place.id()) != MachineRole.OUTSIDE) {
+            return Optional.empty();
+        }
+        return place.ports().stream().flatMap(port -> port.fixedAddress().stream()).findFirst().map(Addresses::plain)
+                .map(address -> Edit.of("Connect to qnetd at %s, the address of %s".formatted(address, place.name()),
+                        design -> Changes.element(design, device.id(), QuorumDevice.class,
+                                each -> each.withNet(Changes.option(each.net(), "host", Optional.of(address))))));
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return problem.fixes().isEmpty() ? super.traits(problem) : Set.of(Trait.VOTES_FAIL_TOGETHER, Trait.ADDRESSES);
     }
 
     private static Optional<String> onClusterNode(Facts facts, QuorumDevice device) {

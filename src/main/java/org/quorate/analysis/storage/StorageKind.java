@@ -1,4 +1,4 @@
-package org.quorate.export.change;
+package org.quorate.analysis.storage;
 
 import java.util.List;
 import org.quorate.model.PlaceTree;
