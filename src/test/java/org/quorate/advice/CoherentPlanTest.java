@@ -13,6 +13,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.simulate.fencing.PowerSources;
 
@@ -21,6 +22,10 @@ class CoherentPlanTest {
 
     private static String draft(String name) throws IOException {
         return Files.readString(Path.of("src/test/resources/advice", name + ".yaml"));
+    }
+
+    private static String soundDesign(String name) throws IOException {
+        return Files.readString(Path.of("src/test/resources/slips/designs", name + ".yaml"));
     }
 
     private static Plan plan(String draft) {
@@ -49,6 +54,27 @@ class CoherentPlanTest {
         Topology topology = finished(plan(draft("full-pdu")));
 
         assertThat(topology.all(Pdu.class)).hasSize(2).allMatch(pdu -> new PowerSources(Facts.of(topology)).freeOutlets(pdu) >= 0);
+    }
+
+    @Test
+    void fencingNeedsNoSecondSwitchIfTheOnlyOneStoppedAllServicesBefore() throws IOException {
+        assertThat(finished(plan(draft("full-pdu"))).all(Switch.class)).hasSize(1);
+    }
+
+    @Test
+    void anOmittedNodeIsAddedWithoutAPurchase() throws IOException {
+        Plan plan = plan(soundDesign("watchdog").replace("node: n1..n3", "node: n2..n3"));
+
+        assertThat(plan.advice()).singleElement()
+                .satisfies(step -> assertThat(step.changes()).containsExactly("Add the existing host n1 as a cluster node"));
+    }
+
+    @Test
+    void aWrongAddressOfQnetdIsCorrectedWithoutAPurchase() throws IOException {
+        Plan plan = plan(soundDesign("ffsplit").replace("host: 10.1.0.50", "host: 10.1.0.1"));
+
+        assertThat(plan.advice()).singleElement()
+                .satisfies(step -> assertThat(step.changes()).containsExactly("Connect to qnetd at 10.1.0.50, the address of third"));
     }
 
     @Test

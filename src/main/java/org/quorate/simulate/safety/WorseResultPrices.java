@@ -129,15 +129,15 @@ final class WorseResultPrices {
 
     /// A node that cannot be fenced blocks the recovery until an administrator acts. Which services wait for that is chance, and a new
     /// node beside it adds nothing. With fencing disabled, or aimed at the wrong host, the same failure risked two writers. That is no
-    /// better, unless the new design has errors.
+    /// better than a block, or than a loss of quorum that stops no further service, unless the new design has errors.
     private boolean endsWorse(HarmChange change, CheckedDesign earlier) {
         Harm added = change.now().without(change.old());
         boolean strandsKnownNode = added.unfenced().stream().anyMatch(node -> earlier.facts().nodes().find(node).isPresent());
         boolean wasBlocked = !change.old().unfenced().isEmpty() && !strandsKnownNode && !added.quorumLost();
         boolean wasMisdirected =
                 earlier.findings().stream().anyMatch(each -> each.has(Trait.WRONG_TARGET) && each.severity() == Severity.ERROR);
-        boolean wasUnprotected = (wasMisdirected || !earlier.facts().fencing().isEnabled()) && !added.unfenced().isEmpty() && !added
-                .quorumLost()
+        boolean isOnlyFencing = added.quorumLost() ? added.lost().isEmpty() && !change.old().lost().isEmpty() : !added.unfenced().isEmpty();
+        boolean wasUnprotected = (wasMisdirected || !earlier.facts().fencing().isEnabled()) && isOnlyFencing
                 && after.findings().stream().noneMatch(finding -> finding.severity() == Severity.ERROR);
         return change.isWorse() && !wasBlocked && !wasUnprotected;
     }
