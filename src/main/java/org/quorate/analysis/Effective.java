@@ -19,6 +19,7 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
@@ -72,6 +73,7 @@ final class Effective {
     private static boolean refers(ClusterElement element) {
         return switch (element) {
             case Primitive primitive -> primitive.template().isPresent() || primitive.operationSet().reference().isPresent()
+                    || !machine(primitive).equals(primitive.machine())
                     || sets(primitive).anyMatch(Effective::anyRefers) || primitive.operations().stream()
                             .anyMatch(operation -> anyRefers(operation.attributes()) || anyRefers(operation.meta()));
             case LocationConstraint location -> location.rules().stream().flatMap(CibRule::withNested)
@@ -177,7 +179,12 @@ final class Effective {
                 joined(primitive.utilization(), template.map(Template::utilization)),
                 Operations.of(Stream.concat(own.stream(), template.stream().flatMap(each -> operations(each.operationSet()).stream())
                         .filter(operation -> own.stream().noneMatch(each -> isSame(each, operation)))).toList()),
-                primitive.machine(), primitive.wiring(), primitive.foreign(), primitive.times());
+                machine(primitive), primitive.wiring(), primitive.foreign(), primitive.times());
+    }
+
+    /// A fence device runs no machine.
+    private static Optional<ElementId> machine(Primitive primitive) {
+        return primitive.machine().filter(_ -> !primitive.isFenceDevice());
     }
 
     private static boolean isSame(Operation one, Operation other) {

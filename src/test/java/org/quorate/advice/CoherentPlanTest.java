@@ -70,6 +70,14 @@ class CoherentPlanTest {
     }
 
     @Test
+    void anOmittedRemoteNodeIsAddedWithoutAPurchase() throws IOException {
+        Plan plan = plan(soundDesign("sbd-disk").replace("primitive: r1..r2", "primitive: r2").replace("10.1.0.{n+20}\", re",
+                "10.1.0.22\", re"));
+
+        assertThat(plan.advice().getFirst().changes()).containsExactly("Add the existing host r1 as a remote node");
+    }
+
+    @Test
     void aWrongAddressOfQnetdIsCorrectedWithoutAPurchase() throws IOException {
         Plan plan = plan(soundDesign("ffsplit").replace("host: 10.1.0.50", "host: 10.1.0.1"));
 

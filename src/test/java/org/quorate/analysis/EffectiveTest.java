@@ -40,6 +40,12 @@ class EffectiveTest {
     }
 
     @Test
+    void aFenceDeviceRunsNoMachine() {
+        Designs designs = Designs.cluster().hosts(2).host("third").fence("bmc", "fence_ipmilan", "node1").machine("bmc", "third");
+        assertThat(designs.facts().nodes().role(Designs.id("third"))).isEqualTo(MachineRole.OUTSIDE);
+    }
+
+    @Test
     void theDesignItselfStaysAsItIs() {
         Designs designs = Designs.cluster().nodes(2).with(template()).with(made(List.of(), Operations.NONE));
         designs.facts().topology();

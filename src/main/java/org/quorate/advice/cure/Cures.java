@@ -37,11 +37,11 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                     new AddSiteLink(), new MoveDependency()), List.of());
             case NODES, INSTANCES -> new Cures(List.of(new MovePowerCord(), CERTAIN_FIX, new CorrectAttribute(), new SecondSupply(),
                     new SecondFeed(), MoveHost.WITHIN_SITE, new SpreadOverRacks(),
-                    new MoveDependency(), new UseRedundantAddress(), new MoveCable()),
+                    new MoveDependency(), new UseRedundantAddress(), new MoveCable(), new AddOmittedNode()),
                     List.of(new AllowElsewhere(), MoveHost.TO_OTHER_SITE, FINDING, new AddNode()));
             case BAN -> only(new RemoveBan());
             case CAPACITY, STRATEGY -> new Cures(List.of(FINDING, new CorrectAttribute(), new PlaceBySize(), AddCapacity.MEMORY,
-                    new AddNode()),
+                    new AddOmittedNode(), new AddNode()),
                     List.of(AddCapacity.OTHER));
             case THRESHOLD -> only(new RaiseThreshold());
             case REPLICA -> new Cures(List.of(FINDING, new AddStandby()), List.of());
@@ -52,7 +52,8 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
                             new SecondPath(), new AddSwitch()));
             case FAILBACK -> new Cures(List.of(new RaiseStickiness(), FINDING), List.of());
             case WAIT_FOR_ALL -> new Cures(List.of(new AddOmittedNode(), new AddQuorumDevice()), List.of(FINDING, new AddNode()));
-            case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddNode()));
+            case CONSTRAINT -> new Cures(List.of(FINDING), List.of(new CorrectAttribute(), new AllowElsewhere(), new AddOmittedNode(),
+                    new AddNode()));
             case TWO_WRITERS -> new Cures(List.of(FINDING), List.of(new EnableFencing()));
             case FAULT, SETTING, TIMEOUT, RESTART, START_CIRCLE, RESOURCE, WAITS_FOR_REPLICAS -> only(FINDING);
         };
