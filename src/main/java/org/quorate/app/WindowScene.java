@@ -47,7 +47,8 @@ final class WindowScene {
     static Scene of(WindowParts parts, WindowFiles files, StackPane layers) {
         Actions actions = parts.work().actions();
         OperatingSystem system = OperatingSystem.current();
-        StatusBar statusBar = statusBar(parts);
+        FoundBar foundBar = foundBar(parts);
+        StatusBar statusBar = statusBar(parts, foundBar);
         Mode compare = parts.modes().compare();
         BorderPane root = new BorderPane(layers);
         PresentLayers top = new PresentLayers(parts.stage(), root);
@@ -57,7 +58,7 @@ final class WindowScene {
         hasDesign.subscribe(actions::refresh);
         parts.pages().onStartPageProperty().subscribe(presentation::leave);
         compare.listen(presentation::leave);
-        root.setTop(new VBox(menus(parts, files).bar(system), toolbar(parts), foundBar(parts), parts.notices().bars()));
+        root.setTop(new VBox(menus(parts, files).bar(system), toolbar(parts), foundBar, parts.notices().bars()));
         root.setBottom(statusBar);
         Scene scene = new Scene(top);
         Themes themes = parts.program().themes();
@@ -102,7 +103,7 @@ final class WindowScene {
         return bar;
     }
 
-    private static StatusBar statusBar(WindowParts parts) {
+    private static StatusBar statusBar(WindowParts parts, FoundBar foundBar) {
         Workspace work = parts.work();
         WorkArea area = parts.area();
         TodoList todo = new TodoList(work.session(), work.steps(), work.fencing(), work.check(), work.goals(), area::open);
@@ -111,7 +112,7 @@ final class WindowScene {
         Modes modes = parts.modes().all();
         new PendingMark(Freshness.worse(parts.modes().whatIf().freshness(), parts.modes().compare().freshness())).apply(status.entries());
         modes.listen(() -> status.lend(modes.status()));
-        return new StatusBar(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW)), status.entries(),
-                status.right(), area.frame().regionsShownProperty(), work.tasks());
+        return new StatusBar(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW), foundBar),
+                status.entries(), status.right(), area.frame().regionsShownProperty(), work.tasks());
     }
 }

@@ -2,16 +2,19 @@ package org.quorate.export;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Legend;
 import org.quorate.drawing.LegendFoot;
 import org.quorate.drawing.NamedBoxes;
 import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
@@ -39,6 +42,9 @@ final class HardwareFitting {
     private static final double LEAST_WHOLE = 0.5;
     /// Lines and marks reach beyond the boxes, so the first zoom can be too large. A correction can also change the level of detail.
     private static final int MOST_CORRECTIONS = 6;
+
+    /// The sizes of text that a step is tried with, as multiples of the least size.
+    private static final List<Double> ENLARGEMENTS = List.of(1.75, 1.5, 1.25);
 
     private final HardwarePicture picture;
     private final Design design;
@@ -76,14 +82,39 @@ final class HardwareFitting {
             return FittedPicture.firstReadable(forms);
         }
         boolean omitsHosts = excerpt.root().count(Kind.HOST) < whole.root().count(Kind.HOST);
-        if (hasExcerpt && omitsHosts && zoom(own) < LEAST_WHOLE) {
+        boolean isLarge = hasExcerpt && zoom(own) < LEAST_WHOLE;
+        if (isLarge && omitsHosts) {
             addForms(forms, excerpt);
         } else {
             forms.add(() -> drawn(own));
             // Stored positions can be too far apart for a readable picture.
             addForms(forms, whole);
         }
-        return FittedPicture.firstReadable(forms);
+        FittedPicture usual = FittedPicture.firstReadable(forms);
+        boolean needsCables = options.look().overlay() != Overlay.NONE || picture.step().filter(AffectedObjects::involvesNetwork)
+                .isPresent();
+        if (framed.isEmpty() || !options.select().isEmpty() || needsCables) {
+            return usual;
+        }
+        return enlarged(laidOut(Excerpt.withoutNetwork(isLarge ? excerpt : whole, framed)), framed, usual).orElse(usual);
+    }
+
+    /// Returns the picture with the largest text that names as many of the framed objects as the usual one.
+    private Optional<FittedPicture> enlarged(Scene scene, Set<ElementId> framed, FittedPicture usual) {
+        Set<ElementId> wanted = named(usual);
+        wanted.retainAll(framed);
+        for (double factor : ENLARGEMENTS) {
+            FittedPicture larger = drawn(scene, factor);
+            if (larger.isReadable() && named(larger).containsAll(wanted)) {
+                return Optional.of(larger);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Set<ElementId> named(FittedPicture fitted) {
+        return fitted.targets().stream().filter(FittedPicture.Target::isNamed).flatMap(target -> target.id().element().stream())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes) {
@@ -104,12 +135,18 @@ final class HardwareFitting {
     }
 
     private FittedPicture drawn(Scene normal) {
+        return drawn(normal, 1);
+    }
+
+    /// @param enlargement of the least size of text
+    private FittedPicture drawn(Scene normal, double enlargement) {
+        PictureArea room = free.withLargerText(enlargement);
         LinkSet links = HardwarePicture.links(options);
         Drawing drawing = picture.drawing(normal, options).showing(links);
-        double zoom = zoom(drawing.scene());
+        double zoom = room.zoom(drawing.scene().arrangement().bounds());
         DisplayList list = drawing.list(view(zoom), links);
-        for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < zoom; i++) {
-            zoom = free.zoom(list.bounds()) * (1 - 0.005 * (i + 1));
+        for (int i = 0; i < MOST_CORRECTIONS && room.zoom(list.bounds()) < zoom; i++) {
+            zoom = room.zoom(list.bounds()) * (1 - 0.005 * (i + 1));
             list = drawing.list(view(zoom), links);
         }
         Scene scene = drawing.scene();
@@ -118,7 +155,7 @@ final class HardwareFitting {
                 .filter(box -> box.kind() != Kind.TRAY && box.kind() != Kind.FENCE_STRIP)
                 .map(box -> new FittedPicture.Target(box.id(), box.bounds(), names.named().contains(box.id()))).toList();
         Optional<Group> legend = foot(HardwarePicture.legend(own, options, list));
-        FittedPicture fitted = FittedPicture.of(list, targets, legend, area).omitting(omitted(scene));
+        FittedPicture fitted = FittedPicture.of(list, targets, legend, area.withLargerText(enlargement)).omitting(omitted(scene));
         boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))
                 .allMatch(box -> names.identified().contains(box.id()));
         boolean isShrunk = list.view().zoom() > zoom;

@@ -23,6 +23,10 @@ public record PictureArea(Rect bounds, double leastText, boolean frames) {
         return Math.min(1, scale(drawing) * USUAL_TEXT / leastText);
     }
 
+    PictureArea withLargerText(double factor) {
+        return new PictureArea(bounds, leastText * factor, frames);
+    }
+
     PictureArea shortened(double height) {
         return new PictureArea(new Rect(bounds.x(), bounds.y(), bounds.width(), Math.max(1, bounds.height() - height)), leastText, frames);
     }

@@ -10,7 +10,6 @@ import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
-import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -20,7 +19,7 @@ import org.quorate.model.Design;
 /// @param caption the heading; empty: the design's name
 /// @param moves   what has moved where, for the foot
 /// @param detail  a line for the foot, such as the time of a what-if step
-public record SlidePicture(ViewPicture view, String caption, List<String> moves, String detail, boolean frames) implements ViewPicture {
+public record SlidePicture(ViewPicture view, String caption, String moves, String detail, boolean frames) implements ViewPicture {
 
     /// The slide is drawn at 1280 by 720 and enlarged, so that its lines are thicker too.
     private static final double SCALE = 1.5;
@@ -30,7 +29,6 @@ public record SlidePicture(ViewPicture view, String caption, List<String> moves,
     private static final Font HEADING = Font.text(22, Font.Weight.SEMI_BOLD);
     private static final Font LONG_HEADING = Font.text(15, Font.Weight.SEMI_BOLD);
     private static final Font MOVES = Font.text(17, Font.Weight.SEMI_BOLD);
-    private static final Font MANY_MOVES = Font.text(13, Font.Weight.SEMI_BOLD);
     private static final int MOST_LINES = 3;
     private static final double LINE_SPACING = 1.25;
     private static final double FOOT = 18;
@@ -38,12 +36,12 @@ public record SlidePicture(ViewPicture view, String caption, List<String> moves,
 
     /// Returns options that draw the view of other options as a slide.
     public static ExportOptions options(ExportOptions plain, String caption, String detail, boolean frames) {
-        return options(plain, caption, List.of(), detail, frames);
+        return options(plain, caption, "", detail, frames);
     }
 
     /// The same for a step of what-if.
-    public static ExportOptions options(ExportOptions plain, String caption, List<String> moves, String detail, boolean frames) {
-        SlidePicture slide = new SlidePicture(plain.look().view(), caption, List.copyOf(moves), detail, frames);
+    public static ExportOptions options(ExportOptions plain, String caption, String moves, String detail, boolean frames) {
+        SlidePicture slide = new SlidePicture(plain.look().view(), caption, moves, detail, frames);
         return plain.withLook(plain.look().withScale(SCALE).withView(slide));
     }
 
@@ -75,12 +73,10 @@ public record SlidePicture(ViewPicture view, String caption, List<String> moves,
 
     /// Writes the moves above the last line, and returns where the foot begins.
     private double moves(Sketch sketch) {
-        MoveLines all = new MoveLines(moves, "");
-        Font font = all.lines(MOVES, PAGE.width(), MOST_LINES).size() < MOST_LINES ? MOVES : MANY_MOVES;
         double y = PAGE.bottom() - FOOT;
-        for (String line : all.lines(font, PAGE.width(), MOST_LINES).reversed()) {
-            sketch.text(PAGE.x(), y - GAP, line, font, Token.RECOVER, PAGE.right());
-            y -= font.size() * LINE_SPACING;
+        for (String line : moves.isEmpty() ? List.<String>of() : Sketch.wrapped(moves, MOVES, PAGE.width()).reversed()) {
+            sketch.text(PAGE.x(), y - GAP, line, MOVES, Token.RECOVER, PAGE.right());
+            y -= MOVES.size() * LINE_SPACING;
         }
         return moves.isEmpty() ? y : y - GAP;
     }

@@ -49,6 +49,23 @@ public final class Excerpt {
         return with(collapsed(whole.root()), whole, topology, whole.isExcerpt());
     }
 
+    /// Omits all cables, and those boxes of the network that are not among some objects.
+    public static Containment withoutNetwork(Containment whole, Collection<ElementId> objects) {
+        return new Containment(uncabled(whole.root(), objects), whole.standIns(), whole.instances(), whole.promoted(), whole.placement(),
+                true, whole.roles(), false);
+    }
+
+    private static Box uncabled(Box box, Collection<ElementId> objects) {
+        List<Box> children = new ArrayList<>();
+        for (Box child : box.children()) {
+            boolean isNetwork = child.kind() == Kind.SWITCH || child.kind() == Kind.NETWORK || child.kind() == Kind.SITE_LINK;
+            if (!isNetwork || child.id().element().filter(objects::contains).isPresent()) {
+                children.add(uncabled(child, objects));
+            }
+        }
+        return box.withChildren(children).with(Cabling.NONE);
+    }
+
     private static Containment with(Box root, Containment whole, Topology topology, boolean isExcerpt) {
         return new Containment(CablingPlan.addTo(root, topology, whole.labelsPorts()), whole.standIns(), whole.instances(),
                 whole.promoted(), whole.placement(), isExcerpt, whole.roles(), whole.labelsPorts());

@@ -20,6 +20,11 @@ public final class Names {
         return names.size() > most + 1 ? first(names, most) : listed(names);
     }
 
+    /// `a, b and c`, and past the given number `5 nodes`, where a picture or the details have the names
+    public static String orCounted(List<String> names, int most, String noun) {
+        return names.size() <= most ? listed(names) : Count.of(names.size(), noun);
+    }
+
     /// `a, b, c`, and past the given number `a, b, c and 2 more`
     public static String first(List<String> names, int most) {
         return names.size() <= most ? String.join(", ", names)

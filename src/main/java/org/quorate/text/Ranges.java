@@ -55,12 +55,17 @@ public final class Ranges {
 
     /// The same for names in any order. Numbers in names are sorted by value.
     public static String sorted(Collection<String> names) {
+        return of(inOrder(names));
+    }
+
+    /// Returns each name once, with numbers sorted by value.
+    public static List<String> inOrder(Collection<String> names) {
         Map<String, String> byKey = new TreeMap<>();
         for (String name : Set.copyOf(names)) {
             String padded = NUMBER.matcher(name).replaceAll(number -> "0".repeat(9 - number.group().length()) + number.group());
             byKey.put(padded + " " + name, name);
         }
-        return of(List.copyOf(byKey.values()));
+        return List.copyOf(byKey.values());
     }
 
     /// Lists a few names in full, and more as ranges.

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import javafx.scene.text.Text;
+import javafx.scene.control.TextField;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +22,10 @@ import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.View;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.found.FoundBanner;
+import org.quorate.simulate.found.FoundState;
 
 /// Every part of the window describes the same state of a degraded cluster. In lost-node.xml, node2 has crashed, and remote1 with app
 /// has no fence device.
@@ -96,8 +100,10 @@ class OneStateTest {
     void quorumAndFencingHaveOneAnswerInBothStates() throws Exception {
         open(UnaryOperator.identity());
 
-        assertThat(window.lookup("#found-headline").queryAs(Text.class).getText())
-                .isEqualTo("remote1 is unclean and cannot be fenced. app is blocked. node2 is unclean and waits for fencing.");
+        assertThat(window.lookup("#found-headline").queryLabeled().getText())
+                .isEqualTo("remote1 is unclean and cannot be fenced. node2 is unclean and waits for fencing.");
+        assertThat(window.lookup("#found-next").queryLabeled().getText()).startsWith("Next, if fencing succeeds: Pacemaker fences node2")
+                .contains("app stays blocked.");
         assertQuorum("As found", "2 of 3", "none spare", List.of(1, 0, 1));
         assertThat(window.labels("#quorum-losses .label")).contains("loses quorum").doesNotContain("keeps quorum");
         assertThat(window.labels("#node-failure .label")).contains("Quorum is lost: 1 of 3 votes (assumed).");
@@ -115,6 +121,34 @@ class OneStateTest {
     }
 
     @Test
+    void aBareCibShowsOnlyWhatApplies() throws Exception {
+        open(cib -> cib.replaceFirst("<cluster_property_set[^>]*>", "$0<nvpair id='own-name' name='cluster-name' value='shop'/>"));
+        window.select();
+        window.settle();
+
+        assertThat(List.of("#status-cables", "#status-addresses", "#status-goals", "#status-start", "#tool-choice"))
+                .noneMatch(id -> window.lookup(id).query().isVisible());
+        assertThat(window.lookup(".text-field").queryAllAs(TextField.class)).filteredOn(field -> "shop".equals(field.getText())).hasSize(1);
+
+        window.commit(Edit.put("Add switch", TestWindow.read(Path.of("samples/two-node-qdevice.yaml")).topology().all(Switch.class)
+                .findFirst().orElseThrow()));
+
+        assertThat(List.of("#status-cables", "#status-addresses")).allMatch(id -> window.lookup(id).query().isVisible());
+        assertThat(window.lookup("#status-goals").query().isVisible()).isFalse();
+    }
+
+    @Test
+    void aNarrowBannerCountsWhatItCannotName() throws Exception {
+        open(UnaryOperator.identity());
+        FoundState found = FoundState.of(window.session().facts()).orElseThrow();
+
+        assertThat(FoundBanner.of(found, line -> !line.contains("remote1")).state())
+                .isEqualTo("1 node is unclean and cannot be fenced. 1 node is unclean and waits for fencing.");
+        assertThat(FoundBanner.of(found, line -> line.length() < 70).state())
+                .isEqualTo("1 node is unclean and cannot be fenced. More in the details.");
+    }
+
+    @Test
     void theDetailsOfTheBannerSayWhatHappensNext() throws Exception {
         open(UnaryOperator.identity());
 
@@ -129,7 +163,7 @@ class OneStateTest {
         open(cib -> cib.replace("have-quorum=\"1\"", "have-quorum='0'").replace("uname=\"node3\" in_ccm=\"true\" crmd=\"online\"",
                 "uname='node3' in_ccm='false' crmd='offline'"));
 
-        assertThat(window.lookup("#found-headline").queryAs(Text.class).getText()).startsWith("The cluster has no quorum.");
+        assertThat(window.lookup("#found-headline").queryLabeled().getText()).startsWith("The cluster has no quorum.");
         assertQuorum("As found", "1 of 3", "2 required", List.of(1, 0, 0));
 
         window.dialogs().willChoose(Files.writeString(window.home().resolve("corosync.conf"), """

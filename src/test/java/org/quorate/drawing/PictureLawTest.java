@@ -136,7 +136,7 @@ class PictureLawTest {
         assertThat(new Reading(scene, Standings.NONE, EDITING.get(1)).visible).contains("guest01", "guest64", "pdu-d2", "qnetd-1");
 
         Reading failed = failing(scene, "host:node06", WHAT_IF.get(1));
-        assertThat(failed.visible).contains("guest06: node06 → node07", "node01");
+        assertThat(failed.visible).contains("guest06 ← node06", "node01");
         assertThat(failed.texts(BoxId.of(ElementId.of("node06")))).contains("node06", "guest06", "guest22", "guest38", "guest54");
     }
 
@@ -154,8 +154,11 @@ class PictureLawTest {
         for (Rect canvas : List.of(canvas(856, 474), canvas(942, 522), canvas(856, 300), canvas(640, 300))) {
             Reading failed = failing(farm, "rack-3", canvas).hasOneLevel().hasReadableSize();
 
-            assertThat(failed.visible).as(failed.where).contains("Stays stopped", "pgsql, was on remote6", "Moved",
-                    "mysql: remote18 → remote1", "guest8 with web8: node3 → node5");
+            assertThat(failed.visible).as(failed.where).contains("Stays stopped", "pgsql, was on remote6");
+            assertThat(failed.visible).as("in the list or on its box, " + failed.where)
+                    .filteredOn(Set.of("mysql: remote18 → remote1", "mysql ← remote18")::contains).hasSize(1);
+            assertThat(failed.visible).as("in the list or on its box, " + failed.where)
+                    .filteredOn(Set.of("guest8 with web8: node3 → node5", "guest8 ← node3")::contains).hasSize(1);
         }
     }
 

@@ -108,9 +108,9 @@ class SlideLawTest {
     }
 
     @Test
-    void theFootNamesEveryMove() throws UnusableFileException {
+    void theFootTellsTheMoves() throws UnusableFileException {
         Design design = remoteRacks(1);
-        List<String> moves = IntStream.range(10, 26).mapToObj(number -> "guest" + number + ": node06 → node" + number).toList();
+        String moves = "16 guests move from rack-b to the other 3 racks.";
         ExportOptions slide = SlidePicture.options(ExportOptions.DEFAULT, "node06 fails.", moves, "", true);
         assertThat(String.join("\n", texts(design, Facts.of(design.topology()), slide))).contains(moves);
     }
@@ -170,7 +170,7 @@ class SlideLawTest {
         assertThat(texts(design, step.facts(), slideOf(HardwarePicture.NORMAL)))
                 .containsAll(IntStream.rangeClosed(1, 50).mapToObj(rack -> "rack" + rack).toList());
         assertThat(texts(design, step.facts(), slideOf(ClusterPicture.NORMAL))).contains("head1", "head5");
-        assertThat(texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step))))).contains("r37n11", "sw37", "core");
+        assertThat(texts(design, step.facts(), slideOf(new HardwarePicture(Optional.of(step))))).contains("r37n11", "rack37");
     }
 
     @Test

@@ -24,6 +24,10 @@ public record Handler(Runnable run, BooleanSupplier enabled, Supplier<Optional<S
         return new Handler(run, () -> true, Optional::empty, Optional.of(on));
     }
 
+    public Handler onlyWhen(BooleanSupplier applies) {
+        return new Handler(run, applies, text, on);
+    }
+
     public Handler named(Supplier<Optional<String>> newText) {
         return new Handler(run, enabled, newText, on);
     }

@@ -21,7 +21,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.app.widget.control.Labels;
 
-/// The toolbar's buttons for the views, and the drop-down with the choices of the present view.
+/// The toolbar's buttons for the views, and the drop-down with the choices of the present view, if any of them applies.
 public final class ViewSwitch extends HBox {
 
     private static final double CHOICE_WIDTH = 194;
@@ -48,6 +48,7 @@ public final class ViewSwitch extends HBox {
         views.forEach(command -> buttons.getButtons().add(button(actions.get(command), showView)));
         choices.setId("tool-choice");
         choices.managedProperty().bind(choices.visibleProperty());
+        choices.visibleProperty().bind(choices.disableProperty().not());
         choices.setGraphic(title);
         choices.setGraphicTextGap(8);
         choices.setPrefWidth(CHOICE_WIDTH);
@@ -79,13 +80,10 @@ public final class ViewSwitch extends HBox {
     }
 
     private void list(Command.Submenu submenu) {
-        choices.setVisible(submenu != Command.Submenu.NONE);
-        if (!choices.isVisible()) {
-            return;
-        }
         title.setText(submenu.title());
         items.clear();
-        for (Action action : actions.all().stream().filter(each -> each.isToggle() && each.command().submenu() == submenu).toList()) {
+        for (Action action : actions.all().stream()
+                .filter(each -> each.isToggle() && submenu != Command.Submenu.NONE && each.command().submenu() == submenu).toList()) {
             RadioMenuItem item = new RadioMenuItem(action.command().text());
             item.setId("tool-" + action.command().id());
             item.disableProperty().bind(action.enabledProperty().not());

@@ -87,7 +87,7 @@ public final class MachineLook implements Look {
         double second = 29.5 + (pen.view().text(10) - 10) / 2;
         if (voter.isPresent()) {
             double afterRole = pen.whole(TEXT, second, role.term(), ROLE, look.ink(), pen.width() - 6);
-            List<String> parts = Stream.concat(Stream.of(Directory.voteWords(directory.votes(voter.get()))), directory.address(id).stream()).toList();
+            List<String> parts = Stream.concat(Stream.of(directory.voteWords(voter.get())), directory.address(id).stream()).toList();
             pen.parts(afterRole + 6, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
             ports(id, 10, pen.height() - 9, pen);
             return;

@@ -102,7 +102,7 @@ final class Cards {
         Heading first = machine.kind() == Kind.HOST || machine.compact() ? plain
                 : new Heading(plain.name(), plain.font(), plain.remark(), plain.left(), 2 * Pixels.SLOT + 2, Pixels.HOST_HEADER + 1);
         if (detail.has(Detail.Extra.VOTES) || machine.compact()) {
-            return first.withRole(node.map(directory::votes).map(Directory::voteWords).orElse(""));
+            return first.withRole(node.map(directory::voteWords).orElse(""));
         }
         return first.withRoleLine(directory.roleLine(machine.box(), detail.has(Detail.Extra.SHORT_ROLES)));
     }
@@ -133,8 +133,7 @@ final class Cards {
                     + 2,
                     Pixels.HOST_HEADER);
             case VM, GROUP, SERVICE -> changed.move(box.id())
-                    .map(move -> new Heading(detail.isOverview() ? move.caption(name) : move.shortCaption(name), Heading.NAME, firstService(
-                            box), BESIDE_NAME, Pixels.SLOT + 1,
+                    .map(move -> new Heading(move.shortCaption(name), Heading.NAME, firstService(box), BESIDE_NAME, Pixels.SLOT + 1,
                             Pixels.ROW + 1.5))
                     .orElseGet(() -> row(name, box.kind() == Kind.SERVICE ? Heading.DETAIL : Heading.NAME, firstService(box)));
             case STORAGE, QUORUM_DEVICE -> new Heading(name, Heading.DETAIL, "", BEFORE_NAME, Pixels.SLOT, Pixels.ROW + 1);

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.state.AbsentVoters;
 import org.quorate.drawing.state.ChangeList;
+import org.quorate.drawing.state.Standing;
 import org.quorate.drawing.state.Standings;
 import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.Arrangement;
@@ -109,9 +110,9 @@ public record ChangedBoxes(Set<BoxId> named, Map<BoxId, Move> moves, Map<BoxId, 
     /// The name of a failed or moved VM also stands for its services, unless one of them alone stays stopped.
     private static boolean sharesStateOfVm(Placed box, Standings step, Arrangement arrangement) {
         Placed machine = parent(withGroup(box, arrangement), arrangement);
-        Optional<Token> vm = step.of(machine.id()).filter(_ -> machine.kind() == Kind.VM).map(standing -> standing.state().ink());
+        Optional<Standing.State> vm = step.of(machine.id()).filter(_ -> machine.kind() == Kind.VM).map(Standing::state);
         boolean isDown = step.of(box.id()).filter(standing -> standing.state().ink() == Token.ERROR).isPresent();
-        return vm.isPresent() && (!isDown || vm.get() == Token.ERROR);
+        return vm.isPresent() && (!isDown || vm.get().ink() == Token.ERROR || vm.get() == Standing.State.FENCED);
     }
 
     private static Set<BoxId> withBoxesAround(Collection<BoxId> boxes, Arrangement arrangement) {

@@ -133,7 +133,7 @@ public final class Directory {
     /// Returns the line below the name of a host: "cluster node · 1 vote", or in short "cluster · 1 vote".
     String roleLine(Box machine, boolean isShort) {
         MachineRole role = role(machine);
-        return fencedNode(machine).map(node -> (isShort ? shortTerm(role) : role.term()) + " · " + voteWords(votes(node)))
+        return fencedNode(machine).map(node -> (isShort ? shortTerm(role) : role.term()) + " · " + voteWords(node))
                 .orElse("not in the cluster");
     }
 
@@ -191,7 +191,13 @@ public final class Directory {
 
     /// Returns the role and the votes of a node: "cluster node", "1 vote".
     public List<String> roleAndVotes(Node node) {
-        return List.of(role(box(node)).term(), voteWords(votes(node)));
+        return List.of(role(box(node)).term(), voteWords(node));
+    }
+
+    /// A node whose votes do not count now still differs from one that never has a vote.
+    public String voteWords(Node node) {
+        int configured = facts.votes().nodes().getOrDefault(node.name(), 0);
+        return configured > 0 && absent.contains(node.name()) ? Count.form(configured, "vote lost", "votes lost") : voteWords(configured);
     }
 
     public static String voteWords(int votes) {

@@ -128,7 +128,7 @@ public final class ZoomedArrangement {
 
     /// Returns the list of changes, if a box is the card that an overview has for it.
     public Optional<ChangeList> changeList(Placed box) {
-        return box.id().equals(OverviewPlan.CHANGES) ? Optional.of(zooms.changed().list()) : Optional.empty();
+        return box.id().equals(OverviewPlan.CHANGES) ? Optional.of(zooms.list(detail())) : Optional.empty();
     }
 
     Set<String> absentVoters() {

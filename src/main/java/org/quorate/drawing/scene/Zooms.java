@@ -161,13 +161,18 @@ final class Zooms {
 
     /// Returns the usual plan if it fits, and else the one that needs the least zoom.
     private OverviewPlan plan(Detail detail, View view, boolean listsChanges) {
-        ChangeList list = listsChanges ? changed.list() : ChangeList.NONE;
+        ChangeList list = listsChanges ? list(detail) : ChangeList.NONE;
         OverviewPlan usual = plan(detail, false, list);
         if (usual.leastZoom(view.shape()) <= view.zoom() || !usual.isTallerThan(view.shape())) {
             return usual;
         }
         OverviewPlan low = plan(detail, true, list);
         return low.leastZoom(view.shape()) < usual.leastZoom(view.shape()) ? low : usual;
+    }
+
+    ChangeList list(Detail detail) {
+        boolean namesMoves = detail.changes() != Detail.Changes.MARKED && changed.receivers().isEmpty();
+        return namesMoves ? changed.list().withoutMoves() : changed.list();
     }
 
     synchronized Directory directory() {

@@ -86,7 +86,7 @@ public record ChangeList(List<Section> sections) {
 
     private static List<String> lines(List<Entry> entries, Form form) {
         Map<Object, List<Entry>> groups = entries.stream().collect(Collectors.groupingBy(entry -> switch (form) {
-            case SINGLE -> entry;
+            case SINGLE -> entry.to().isEmpty() ? entry.name() : entry;
             case BY_NODES -> List.of(entry.from(), entry.to());
             case SUMMARY -> form;
         }, LinkedHashMap::new, Collectors.toList()));
@@ -101,7 +101,8 @@ public record ChangeList(List<Section> sections) {
         String names = Ranges.sorted(group.stream().map(Entry::name).toList());
         List<String> services = group.stream().flatMap(entry -> entry.services().stream()).toList();
         String subject = services.isEmpty() ? names : names + " with " + Ranges.sorted(services);
-        String from = Ranges.sorted(group.stream().map(Entry::from).filter(node -> !node.isEmpty()).toList());
+        List<String> origins = group.stream().map(Entry::from).filter(node -> !node.isEmpty()).toList();
+        String from = form == Form.SINGLE ? Ranges.all(Ranges.inOrder(origins)) : Ranges.sorted(origins);
         String to = Ranges.sorted(group.stream().map(Entry::to).filter(node -> !node.isEmpty()).toList());
         if (to.isEmpty()) {
             return from.isEmpty() || form == Form.SUMMARY ? subject : subject + ", was on " + from;
@@ -111,6 +112,11 @@ public record ChangeList(List<Section> sections) {
 
     private static int rows(List<Section> sections) {
         return sections.stream().mapToInt(section -> 1 + section.lines().size()).sum();
+    }
+
+    /// Returns the list for a picture that names each move itself.
+    public ChangeList withoutMoves() {
+        return new ChangeList(sections.stream().filter(section -> section.change() != Change.MOVED).toList());
     }
 
     public boolean isEmpty() {

@@ -79,6 +79,7 @@ public final class StandingsReading {
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
                 .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
+        reading.fencedGuests(snapshot);
         reading.stillUnclean(snapshot);
         Set<Part> down = now.dead().stream().map(Death::part).collect(Collectors.toCollection(HashSet::new));
         reading.states.forEach((box, standing) -> box.element().filter(_ -> standing.state() == State.FENCED).map(Part::of).ifPresent(down::add));
@@ -183,6 +184,16 @@ public final class StandingsReading {
                 case SETTLED -> node(target.fencing().node(), fenced(target.fencing(), " at " + clock(snapshot.since() + target.at())));
             }
         });
+    }
+
+    /// A guest keeps the sign of its fencing until its VM starts again.
+    private void fencedGuests(Snapshot snapshot) {
+        for (Snapshot.GuestTarget guest : snapshot.guestTargets()) {
+            if (guest.progress() == Progress.SETTLED && guest.fencing().isPossible()) {
+                machine(guest.fencing().node()).filter(box -> box.kind() == Box.Kind.VM).ifPresent(box -> states.computeIfPresent(box.id(),
+                        (_, standing) -> standing.state() == State.DEAD ? new Standing(State.FENCED, "fenced") : standing));
+            }
+        }
     }
 
     private void stillUnclean(Snapshot snapshot) {

@@ -53,10 +53,6 @@ final class FoundEntries {
 
     /// Names the worst kinds. A failure leaves no room for what can be intended.
     static String headline(List<FoundEntry> entries) {
-        return headline(entries, KINDS_IN_HEADLINE);
-    }
-
-    static String headline(List<FoundEntry> entries, int mostKinds) {
         if (entries.isEmpty()) {
             return "All nodes are online, and nothing has failed.";
         }
@@ -68,8 +64,8 @@ final class FoundEntries {
             Kind kind = alike.getFirst().kind();
             List<String> names = alike.stream().flatMap(entry -> entry.subjects().stream()).distinct()
                     .filter(name -> kind != Kind.CONNECTION_FAILED || !unclean.contains(name)).toList();
-            if (sentences.size() < mostKinds && kind.isFailure() == hasFailure && (kind == Kind.NO_QUORUM || !names.isEmpty())) {
-                sentences.add(kind.sentence(names, NAMED_IN_HEADLINE));
+            if (sentences.size() < KINDS_IN_HEADLINE && kind.isFailure() == hasFailure && (kind == Kind.NO_QUORUM || !names.isEmpty())) {
+                sentences.add(kind.sentence(Names.listed(names, NAMED_IN_HEADLINE), names.size()));
             }
         }
         return String.join(" ", sentences);

@@ -54,9 +54,9 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
             return List.of(UNFENCEABLE, FENCING, OFFLINE, PENDING, STANDBY, MAINTENANCE).contains(this);
         }
 
-        String sentence(List<String> subjects, int named) {
-            String lead = this == CONNECTION_FAILED ? Count.form(subjects.size(), "The connection to ", "The connections to ") : "";
-            return lead + "%s %s.".formatted(Names.listed(subjects, named), Count.form(subjects.size(), one, many)).strip();
+        String sentence(String subject, int count) {
+            String lead = this == CONNECTION_FAILED ? Count.form(count, "The connection to ", "The connections to ") : "";
+            return lead + "%s %s.".formatted(subject, Count.form(count, one, many)).strip();
         }
     }
 
@@ -66,7 +66,12 @@ public record FoundEntry(Kind kind, List<String> subjects, String detail) {
 
     /// `node2 is unclean and waits for fencing.`
     public String summary() {
-        return kind.sentence(subjects, NAMED);
+        return kind.sentence(Names.listed(subjects, NAMED), subjects.size());
+    }
+
+    /// The same with all names.
+    public String fullSummary() {
+        return kind.sentence(Names.listed(subjects), subjects.size());
     }
 
     /// The summary and the detail.

@@ -215,11 +215,6 @@ public final class FoundState {
         return FoundEntries.headline(entries);
     }
 
-    /// The same with every kind of failure, for a wide window.
-    public String fullHeadline() {
-        return hasFailure() ? FoundEntries.headline(entries, entries.size()) : headline();
-    }
-
     Survivors survivors() {
         return survivors;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -198,32 +199,40 @@ public record RecoveryOutlook(List<String> fenced, Map<Action, List<String>> act
 
     /// The same without the remarks that the reader already has.
     public Optional<String> text(List<Remark> stated) {
-        List<String> clauses = new ArrayList<>();
-        add(clauses, "fences %s", fenced);
-        add(clauses, "stops %s", stopped);
-        if (!lastStopped.isEmpty()) {
-            List<String> hosts = lastStopped.values().stream().flatMap(List::stream).distinct().toList();
-            clauses.add("stops %s on %s, which leaves no working instance".formatted(Names.listed(List.copyOf(lastStopped.keySet()), NAMED),
-                    Names.listed(hosts, NAMED)));
-        }
-        add(clauses, "disconnects %s", disconnected);
-        actions.forEach((action, names) -> add(clauses, action.verb + " %s", names));
-        List<String> sentences = new ArrayList<>();
-        if (!clauses.isEmpty()) {
-            sentences.add("Pacemaker %s.".formatted(String.join("; ", clauses)));
-        }
-        add(sentences, "%s " + Count.form(down.size(), "stays", "stay") + " down.", down);
-        String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
-        add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", blocked);
-        String failing = fenced.isEmpty() ? " for a fencing that fails." : " for the fencing of another node, which fails.";
-        add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + failing, waiting);
+        List<String> sentences = new ArrayList<>(sentences((names, _) -> Names.listed(names, NAMED)));
         remarks.stream().filter(remark -> !stated.contains(remark)).map(Remark::text).forEach(sentences::add);
         return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
     }
 
-    private static void add(List<String> texts, String pattern, List<String> names) {
+    /// Returns the sentences without the remarks.
+    ///
+    /// @param naming words a list of names, given the noun for one of them
+    public List<String> sentences(BiFunction<List<String>, String, String> naming) {
+        List<String> clauses = new ArrayList<>();
+        add(clauses, "fences %s", naming.apply(fenced, "node"));
+        add(clauses, "stops %s", naming.apply(stopped, "resource"));
+        if (!lastStopped.isEmpty()) {
+            List<String> hosts = lastStopped.values().stream().flatMap(List::stream).distinct().toList();
+            clauses.add("stops %s on %s, which leaves no working instance".formatted(
+                    naming.apply(List.copyOf(lastStopped.keySet()), "resource"), naming.apply(hosts, "node")));
+        }
+        add(clauses, "disconnects %s", naming.apply(disconnected, "node"));
+        actions.forEach((action, names) -> add(clauses, action.verb + " %s", naming.apply(names, "resource")));
+        List<String> sentences = new ArrayList<>();
+        if (!clauses.isEmpty()) {
+            sentences.add("Pacemaker %s.".formatted(String.join("; ", clauses)));
+        }
+        add(sentences, "%s " + Count.form(down.size(), "stays", "stay") + " down.", naming.apply(down, "node"));
+        String where = !blocked.isEmpty() && lastStopped.keySet().containsAll(blocked) ? " on the other nodes" : "";
+        add(sentences, "%s " + Count.form(blocked.size(), "stays", "stay") + " blocked" + where + ".", naming.apply(blocked, "resource"));
+        String failing = fenced.isEmpty() ? " for a fencing that fails." : " for the fencing of another node, which fails.";
+        add(sentences, "%s " + Count.form(waiting.size(), "waits", "wait") + failing, naming.apply(waiting, "resource"));
+        return sentences;
+    }
+
+    private static void add(List<String> texts, String pattern, String names) {
         if (!names.isEmpty()) {
-            texts.add(pattern.formatted(Names.listed(names, NAMED)));
+            texts.add(pattern.formatted(names));
         }
     }
 }

@@ -100,7 +100,7 @@ class LostInstancesTest {
                 node(3, ONLINE), node(1, ONLINE, history("dlm", "controld", "start", false), history("db", "Stateful", "start", true)))
                 .with("name=\"stonith-enabled\" value=\"true\"", "name=\"stonith-enabled\" value=\"false\"");
 
-        assertThat(cib.found().fullHeadline()).isEqualTo("db has failed. db has no promoted instance.");
+        assertThat(FoundBanner.of(cib.found(), _ -> true).state()).isEqualTo("db has failed. db has no promoted instance.");
     }
 
     @Test
@@ -133,7 +133,7 @@ class LostInstancesTest {
         assertThat(found.entries().getFirst().text()).startsWith("guest1 is unclean").endsWith("The node stays down after the fencing.");
         assertThat(entries(withLostGuest())).contains("The connection to guest1 has failed. The monitor failed on node2.",
                 "db on guest1 counts as active until fencing. Other instances still run.");
-        assertThat(found.fullHeadline()).doesNotContain("connection", "waits for recovery");
+        assertThat(FoundBanner.of(found, _ -> true).state()).doesNotContain("connection", "waits for recovery");
         assertThat(found.recovery().text().orElseThrow()).contains(". guest1 stays down.").endsWith(
                 "This assumes that the fencing succeeds.");
     }

@@ -10,7 +10,6 @@ import org.quorate.app.mode.Caption;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.drawing.shape.Font;
-import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 
@@ -20,8 +19,7 @@ final class CaptionBar extends Region {
     private static final double PADDING = 16;
     private static final double LEAST_FONT = 13;
     private static final double LARGEST_SHARE = 0.19;
-    private static final double MOVES_SHARE = 0.85;
-    private static final double DETAIL_SHARE = 0.66;
+    private static final double DETAIL_SHARE = 0.75;
     private static final double LINE_SPACING = 1.25;
     private static final double RESERVE = 4;
 
@@ -57,6 +55,7 @@ final class CaptionBar extends Region {
     void show(Caption caption) {
         shown = caption;
         text.setText(caption.text());
+        moves.setText(caption.moves());
         detail.setText(caption.detail());
         requestLayout();
     }
@@ -71,42 +70,29 @@ final class CaptionBar extends Region {
         while (size > LEAST_FONT && neededHeight(size, width) > room) {
             size--;
         }
-        double detailSize = scaled(size, DETAIL_SHARE);
-        double movesSize = scaled(size, MOVES_SHARE);
+        double detailSize = detailSize(size);
         double detailHeight = Math.min(height(detail, detailSize, width), room * 2 / 3);
         double textHeight = Math.min(height(text, size, width), room - detailHeight);
-        List<String> lines = moveLines(movesSize, width, (int) ((room - detailHeight - textHeight - RESERVE) / (movesSize * LINE_SPACING)));
-        moves.setText(String.join("\n", lines));
-        double movesHeight = height(lines.size(), movesSize);
+        double movesHeight = Math.min(height(moves, size, width), room - detailHeight - textHeight);
         double top = Math.rint((getHeight() - textHeight - movesHeight - detailHeight) / 2);
         place(text, size, new Rect(PADDING, top, width, textHeight));
-        place(moves, movesSize, new Rect(PADDING, top + textHeight, width, movesHeight));
+        place(moves, size, new Rect(PADDING, top + textHeight, width, movesHeight));
         place(detail, detailSize, new Rect(PADDING, top + textHeight + movesHeight, width, detailHeight));
     }
 
     private double neededHeight(double size, double width) {
-        double movesSize = scaled(size, MOVES_SHARE);
-        // One line more than the bar has shows that the moves do not fit.
-        int lines = moveLines(movesSize, width, (int) (getHeight() / movesSize) + 1).size();
-        return height(text, size, width) + height(lines, movesSize) + height(detail, scaled(size, DETAIL_SHARE), width);
+        return height(text, size, width) + height(moves, size, width)
+                + height(detail, detailSize(size), width);
     }
 
-    private List<String> moveLines(double size, double width, int most) {
-        return new MoveLines(shown.moves(), "").lines(Font.text(size, Font.Weight.SEMI_BOLD), width - size, most);
-    }
-
-    private static double scaled(double size, double share) {
-        return Math.max(LEAST_FONT, Math.rint(size * share));
-    }
-
-    private static double height(int lines, double size) {
-        return lines == 0 ? 0 : Math.ceil(lines * size * LINE_SPACING) + RESERVE;
+    private static double detailSize(double size) {
+        return Math.max(LEAST_FONT, Math.rint(size * DETAIL_SHARE));
     }
 
     /// Measures with a reserve, because JavaFX may break a line earlier.
     private static double height(Label label, double size, double width) {
         int lines = Sketch.wrapped(label.getText(), Font.text(size, Font.Weight.SEMI_BOLD), width - size).size();
-        return label.getText().isEmpty() ? 0 : height(lines, size);
+        return label.getText().isEmpty() ? 0 : Math.ceil(lines * size * LINE_SPACING) + RESERVE;
     }
 
     private static void place(Label label, double size, Rect bounds) {

@@ -56,6 +56,8 @@ record ObjectCaptions(Facts facts, Placement placement) {
                     .ifPresent(resource -> details.add("The cluster starts, stops and moves the VM as resource " + resource.name() + "."));
         } else if (node.isClusterNode() && facts.topology().find(node.machine(), VirtualMachine.class).isPresent()) {
             details.add("The cluster does not start, stop or move this VM.");
+        } else if (node.kind() == Node.Kind.REMOTE) {
+            details.add("It needs fencing, because it can still run resources when its connection is lost.");
         }
         details.add(fencing(Shield.of(node, facts)));
         return new Caption(node.name() + " · " + RoleWords.of(node, facts, placement), String.join(" ", details));

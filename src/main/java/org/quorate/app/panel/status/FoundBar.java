@@ -1,7 +1,9 @@
 package org.quorate.app.panel.status;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -10,7 +12,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
-import javafx.scene.text.TextFlow;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Cards;
@@ -18,10 +19,13 @@ import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.found.FoundBanner;
 import org.quorate.simulate.found.FoundEntry;
 import org.quorate.simulate.found.FoundState;
+import org.quorate.text.Names;
 
-/// The bar above all views that names the state, and says what is wrong in the cluster as found. Hidden without a status.
+/// The bar above all views that names the state, and says in two lines what is wrong in the cluster as found and what
+/// happens next. Hidden without a status.
 public final class FoundBar extends HBox {
 
     private static final double CARD_WIDTH = 560;
@@ -30,8 +34,9 @@ public final class FoundBar extends HBox {
     private final DesignSession session;
     private final Derived<?, Optional<FoundState>> found;
     private final Label name = Labels.of("", "strong");
-    private final Text headline = new Text();
-    private final Text remark = new Text();
+    private final Label headline = new Label();
+    private final Label next = new Label();
+    private final VBox words = new VBox(headline, next);
     private final Hyperlink details = new Hyperlink("Details…");
     private final Hyperlink other = new Hyperlink();
     private boolean isWanted = true;
@@ -43,9 +48,13 @@ public final class FoundBar extends HBox {
         setId("found-bar");
         name.setId("found-state");
         headline.setId("found-headline");
-        remark.setId("found-remark");
-        TextFlow words = new TextFlow(headline, remark);
-        words.setMaxHeight(USE_PREF_SIZE);
+        next.setId("found-next");
+        next.managedProperty().bind(next.textProperty().isNotEmpty());
+        headline.setMnemonicParsing(false);
+        next.setMnemonicParsing(false);
+        words.setAlignment(Pos.CENTER_LEFT);
+        words.setPrefWidth(0);
+        words.widthProperty().subscribe(this::show);
         new PendingMark(found.freshness()).dim(words);
         setHgrow(words, Priority.ALWAYS);
         details.setId("found-details");
@@ -72,27 +81,37 @@ public final class FoundBar extends HBox {
         Optional<FoundState> state = found.value().flatMap(known -> known).filter(_ -> isAsFound);
         setVisible(isWanted && session.status().isPresent());
         name.setText((isAsFound ? StartState.AS_FOUND : StartState.ALL_NODES_UP) + ":");
-        headline.setText(!isAsFound ? "The views show a fresh start, not the imported status."
-                : found.failureText().or(() -> state.map(FoundState::fullHeadline)).orElse("Reading the status…"));
+        FoundBanner banner = state.isPresent() ? FoundBanner.of(state.get(), this::fits) : new FoundBanner("Reading the status…", "");
+        headline.setText(isAsFound ? found.failureText().orElse(banner.state()) : "The views show a fresh start, not the imported status.");
+        next.setText(banner.next());
         details.setVisible(state.filter(known -> !known.entries().isEmpty()).isPresent());
-        remark.setText(details.isVisible() ? "  Findings and goals are about the design, with all nodes up." : "");
         other.setText(isAsFound ? "Show all nodes up" : "Show as found");
         boolean hasFailure = state.filter(FoundState::hasFailure).isPresent();
         name.setGraphic(hasFailure ? Icons.of("mdi2a-alert-octagon", "error-icon") : Icons.of("mdi2i-information", "info-icon"));
         getStyleClass().setAll(hasFailure ? List.of("found-bar", "error") : List.of("found-bar"));
     }
 
+    private boolean fits(String line) {
+        Text text = new Text(line);
+        text.setFont(headline.getFont());
+        return text.getLayoutBounds().getWidth() + 1 < words.getWidth();
+    }
+
     private static Region card(FoundState state) {
         VBox entries = new VBox(8);
         for (FoundEntry entry : state.entries()) {
-            VBox lines = new VBox(Labels.wrapped(entry.summary(), "strong"));
+            VBox lines = new VBox(Labels.wrapped(entry.fullSummary(), "strong"));
             if (!entry.detail().isEmpty()) {
                 lines.getChildren().add(Labels.wrapped(entry.detail()));
             }
             entries.getChildren().add(lines);
         }
-        state.recovery().text().ifPresent(text -> entries.getChildren()
-                .add(new VBox(Labels.wrapped("What happens next", "strong"), Labels.wrapped(text))));
+        List<String> outlook = new ArrayList<>(state.recovery().sentences((names, _) -> Names.listed(names)));
+        state.recovery().remarks().forEach(remark -> outlook.add(remark.text()));
+        if (!outlook.isEmpty()) {
+            entries.getChildren().add(new VBox(Labels.wrapped("What happens next", "strong"), Labels.wrapped(String.join(" ", outlook))));
+        }
+        entries.getChildren().add(Labels.wrapped("Findings and goals are about the design, with all nodes up.", "muted"));
         ScrollPane scroll = new ScrollPane(entries);
         scroll.setId("found-entries");
         scroll.setFitToWidth(true);

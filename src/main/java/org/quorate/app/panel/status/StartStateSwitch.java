@@ -9,16 +9,16 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.widget.control.Hints;
 import org.quorate.simulate.StartState;
 
-/// Names the state that all views show, and switches it. Hidden if no status was imported.
+/// Names the state that all views show, and switches it. Hidden without a status, and while the [FoundBar] does the same.
 public final class StartStateSwitch extends StackPane {
 
-    public StartStateSwitch(DesignSession session, Action toggle) {
+    public StartStateSwitch(DesignSession session, Action toggle, FoundBar bar) {
         MenuButton button = new MenuButton();
         button.setId("status-start");
         button.getStyleClass().addAll("flat", "status-item");
         button.setMinWidth(USE_PREF_SIZE);
         button.textProperty().bind(toggle.onProperty().map(imported -> "State: " + label(imported)));
-        button.visibleProperty().bind(toggle.enabledProperty());
+        button.visibleProperty().bind(bar.visibleProperty().not().and(toggle.enabledProperty()));
         for (boolean imported : List.of(true, false)) {
             MenuItem item = new MenuItem(label(imported));
             item.setOnAction(_ -> session.useStatus(imported));

@@ -1,5 +1,6 @@
 package org.quorate.app.panel.status;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,10 +14,10 @@ final class StepRow extends Region {
     private static final double NARROWEST_GAP = 6;
     private static final double WIDEST_GAP = 22;
 
-    private final List<StepButton> buttons;
+    private final List<StepButton> all;
 
     StepRow(List<StepButton> buttons) {
-        this.buttons = buttons;
+        all = buttons;
         getChildren().addAll(buttons);
         setMinWidth(0);
         setPrefWidth(0);
@@ -24,6 +25,8 @@ final class StepRow extends Region {
 
     @Override
     protected void layoutChildren() {
+        List<StepButton> buttons = new ArrayList<>(all);
+        buttons.removeIf(button -> !button.isVisible());
         int gaps = buttons.size() - 1;
         double room = getWidth() - gaps * NARROWEST_GAP;
         double[] widths = buttons.stream().mapToDouble(button -> button.widthFor(button.state().words())).toArray();

@@ -18,7 +18,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.sweep.Fenceability;
 
-/// Keeps the six entries of the status bar up to date. An outdated result keeps its words, but is soon dimmed and loses its mark.
+/// Keeps the entries of the status bar up to date. An outdated result keeps its words, but is soon dimmed and loses its mark.
 public final class TodoList {
 
     private final DesignSession session;
@@ -43,6 +43,15 @@ public final class TodoList {
             showFindings.run();
         });
         showGoals();
+        session.listen((_, _) -> showApplicable());
+        showApplicable();
+    }
+
+    private void showApplicable() {
+        for (Step step : Step.values()) {
+            button(step).setVisible(step.appliesTo(session.design()));
+        }
+        row.requestLayout();
     }
 
     Region node() {

@@ -2,6 +2,7 @@ package org.quorate.app.view.canvas;
 
 import java.util.Optional;
 import javafx.geometry.Point2D;
+import org.quorate.analysis.Part;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Feedback;
 import org.quorate.app.view.canvas.state.ProbeTarget;
@@ -9,6 +10,8 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.Statement;
+import org.quorate.model.DirectCable;
+import org.quorate.model.Topology;
 
 /// Describes what is under the pointer: a line, the details that the zoom hides of an object, or the result of a click in what-if.
 final class HoverHint {
@@ -27,7 +30,7 @@ final class HoverHint {
             return "";
         }
         if (line.isPresent()) {
-            return line.get().caption() + advice(line.get());
+            return line.get().caption() + advice(line.get(), model.session().design().topology());
         }
         return pointer.filter(_ -> !model.isConnecting() && model.hovered().isPresent())
                 .flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst())
@@ -38,9 +41,12 @@ final class HoverHint {
         return ProbeTarget.of(model, Optional.of(line), at.getX(), at.getY()).equals(ProbeTarget.NONE) ? ProbeTarget.refusal(line) : "";
     }
 
-    private static String advice(Link line) {
-        if (!(line.states() instanceof Statement.Cable)) {
+    static String advice(Link line, Topology topology) {
+        if (!(line.states() instanceof Statement.Cable(Part port))) {
             return "";
+        }
+        if (port.aspect() == Part.Aspect.PORT && DirectCable.at(topology, port.element(), port.number()).isPresent()) {
+            return ". A direct cable, without a switch";
         }
         return line.kind() == LinkKind.OPEN_PORT ? ". Drag to a switch, or click the question mark" : ". Drag to another switch";
     }

@@ -15,6 +15,9 @@ import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.ClusterLayout;
 import org.quorate.layout.cluster.NodeBox;
 import org.quorate.layout.cluster.ShownNode;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.Topology;
 
 /// Replaces the handlers of other views while the Cluster view is shown.
 final class ClusterViewCommands {
@@ -51,7 +54,13 @@ final class ClusterViewCommands {
 
     private void groupBy(Command command, ClusterChoices.GroupBy groupBy) {
         commands.replace(command, Handler.toggle(() -> model.choices().groupBy() == groupBy,
-                () -> model.choose(model.choices().withGroupBy(groupBy), () -> view.scrollTo(List.copyOf(model.selection().ids())))));
+                () -> model.choose(model.choices().withGroupBy(groupBy), () -> view.scrollTo(List.copyOf(model.selection().ids()))))
+                .onlyWhen(this::hasPlaces));
+    }
+
+    private boolean hasPlaces() {
+        Topology topology = model.session().design().topology();
+        return topology.all(Rack.class).findAny().isPresent() || topology.all(Site.class).findAny().isPresent();
     }
 
     /// Returns the current box if it belongs to a fold, or the first fold of the current member.

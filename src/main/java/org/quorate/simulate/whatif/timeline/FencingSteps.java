@@ -165,7 +165,8 @@ public final class FencingSteps {
 
     private TimelineStep waiting(Duty duty, Node behind, When start) {
         return step(duty, Ending.OPEN, start, start, () -> new Words("blocked: queued behind " + behind.name(),
-                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words()));
+                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words())
+                .withPlural("Fencing of %s is queued behind %s, which cannot be fenced.".formatted(StepChange.NAMES, behind.name())));
     }
 
     private static TimelineStep step(Duty duty, Ending ending, When begin, When end, Supplier<Words> words) {

@@ -85,8 +85,10 @@ final class GuestFencingSteps {
     private static Words words(List<GuestFencing> similar, List<String> nodes) {
         GuestFencing first = similar.getFirst();
         String verb = first.isPossible() ? Count.form(nodes.size(), " is fenced ", " are fenced ") : " cannot be fenced: ";
-        String line = Names.listed(nodes, Prose.MOST) + verb + (similar.size() == 1 ? first.how() : howForSeveral(similar));
-        return new Words(first.isPossible() ? "fenced" : "not fenced", line + ".", "").withMilestone(line);
+        String predicate = verb + (similar.size() == 1 ? first.how() : howForSeveral(similar));
+        String line = Names.listed(nodes, Prose.MOST) + predicate;
+        return new Words(first.isPossible() ? "fenced" : "not fenced", line + ".", "").withMilestone(line)
+                .withCaption(StepChange.named(nodes, "guest") + predicate + ".");
     }
 
     private static String howForSeveral(List<GuestFencing> similar) {

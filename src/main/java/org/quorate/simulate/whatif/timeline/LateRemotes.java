@@ -13,13 +13,14 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.StartProbes;
-import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.state.FailedConnect;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 
 /// Remote nodes that are lost together with cluster nodes: corosync does not know of them, so they are noticed later. Where the node that held the
 /// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails.
@@ -73,7 +74,8 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
                 failure.node());
         String origin = "%s timeout %s of the connection resource".formatted(failure.isOfMigration() ? "migrate_from" : "start",
                 Durations.seconds(timeout));
-        return step(late, begin, begin.plus(timeout, timeout), "no connection", text + ".", origin).asMilestone(text);
+        return step(late, begin, begin.plus(timeout, timeout), new Words("no connection", text + ".", origin).withMilestone(text)
+                .withPlural("The connections to " + StepChange.NAMES + " fail to move to another node."));
     }
 
     LateRemotes only(Predicate<Late> which) {
@@ -93,19 +95,21 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
     private TimelineStep timeout(Late late, When planned) {
         long timeout = late.reconnection().startTimeout();
         String text = "The attempt to %s to %s times out.".formatted(course.isStart() ? "connect" : "reconnect", late.name());
-        return step(late, planned, planned.plus(timeout, timeout), "no connection", text,
-                "start timeout %s of the connection resource".formatted(Durations.seconds(timeout)));
+        return step(late, planned, planned.plus(timeout, timeout), new Words("no connection", text,
+                "start timeout %s of the connection resource".formatted(Durations.seconds(timeout)))
+                .withPlural("The attempts to connect to " + StepChange.NAMES + " time out."));
     }
 
     private static TimelineStep monitor(Late late, When planned) {
         Monitor monitor = late.monitor();
-        return step(late, When.EVENTS, When.later(planned, monitor.failsAfter(When.EVENTS)), "monitor fails",
-                NoticingSteps.connectionLost(List.of(late.name())) + ".", monitor.origin());
+        return step(late, When.EVENTS, When.later(planned, monitor.failsAfter(When.EVENTS)), new Words("monitor fails",
+                NoticingSteps.connectionLost(List.of(late.name())) + ".", monitor.origin())
+                .withPlural(NoticingSteps.connectionLost(List.of(StepChange.NAMES)) + "."));
     }
 
-    private static TimelineStep step(Late late, When begin, When end, String label, String text, String origin) {
-        return new TimelineStep(Kind.DETECTION, Lane.of(Lane.Subject.FENCING, List.of(late.name())), Ending.DONE, begin.typical(), end.typical(), end.bound(), label, text,
-                List.of(late.connection().id()), origin);
+    private static TimelineStep step(Late late, When begin, When end, Words words) {
+        return new TimelineStep(Kind.DETECTION, Lane.of(Lane.Subject.FENCING, List.of(late.name())), Ending.DONE, begin.typical(), end.typical(), end.bound(),
+                List.of(late.connection().id()), () -> words);
     }
 
     boolean isAbout(Duty duty) {

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -202,8 +203,9 @@ final class NoticingSteps {
         List<ElementId> none = List.of();
         TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(), none,
                 () -> new Words("quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"),
-                        kept ? keeping(course) : losing(course),
-                        device.map(times -> voteOrigin(times, isSilent, end.bound() > answered.bound())).orElse("")));
+                        kept ? keeping(course, nodes -> Names.listed(nodes, Prose.MOST)) : losing(course),
+                        device.map(times -> voteOrigin(times, isSilent, end.bound() > answered.bound())).orElse(""))
+                        .withCaption(kept ? keeping(course, nodes -> StepChange.named(nodes, "node")) : losing(course)));
         return kept == course.hadQuorum() ? step : step.asMilestone(kept ? "The cluster regains quorum" : "The cluster loses quorum");
     }
 
@@ -229,10 +231,10 @@ final class NoticingSteps {
         return "wait for the quorum device's vote%s; %s at worst".formatted(isSilent ? ", after qnetd detects the loss" : "", worst);
     }
 
-    private static String keeping(Course course) {
+    private static String keeping(Course course, Function<List<String>, String> naming) {
         PartitionOutcome winner = course.plan().partitions().get(course.plan().winner().orElseThrow());
         List<String> nodes = winner.nodes();
-        String first = winner.quorate() ? "%s %s quorum (%s)".formatted(Names.listed(nodes, Prose.MOST), course.hadQuorum() ? Count.form(nodes.size(), "keeps", "keep") : Count.form(nodes.size(), "gains", "gain"),
+        String first = winner.quorate() ? "%s %s quorum (%s)".formatted(naming.apply(nodes), course.hadQuorum() ? Count.form(nodes.size(), "keeps", "keep") : Count.form(nodes.size(), "gains", "gain"),
                 winner.reason().text())
                 : "%s %s without quorum because no-quorum-policy=ignore (%s)".formatted(Names.listed(nodes, Prose.MOST), Count.form(nodes.size(), "continues", "continue"), winner.reason().text());
         String rivals = course.plan().partitions().stream().filter(part -> part.acts() && !part.equals(winner)).map(part -> ", and so %s %s".formatted(

@@ -52,8 +52,8 @@ final class PlanningSteps {
             When ready = ready(start, course).plus(delay, delay);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
             steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), List.of(),
-                    () -> new Words("plan", plan(course, late), reason(course) + (delay > 0 ? "transition-delay %s, then ".formatted(Durations.seconds(delay)) : "")
-                            + "typical scheduler run" + (members ? "; DC election at worst" : ""))));
+                    () -> new Words("plan", plan(course, late, false), reason(course) + (delay > 0 ? "transition-delay %s, then ".formatted(Durations.seconds(delay)) : "")
+                            + "typical scheduler run" + (members ? "; DC election at worst" : "")).withCaption(plan(course, late, true))));
         }
         return new Phase(steps, planned);
     }
@@ -91,7 +91,8 @@ final class PlanningSteps {
                 reset ? "SBD_WATCHDOG_TIMEOUT" : "no-quorum-policy; typically 2s to stop, 20s at worst"));
     }
 
-    private String plan(Course course, LateRemotes late) {
+    /// @param counts whether many names are only counted
+    private String plan(Course course, LateRemotes late, boolean counts) {
         if (!course.plan().isQuorate()) {
             List<String> fenced = course.fenced().stream().map(FencingOutcome::node).filter(node -> !course.plan().isReset(node)).toList();
             if (course.plan().partitions().stream().anyMatch(PartitionOutcome::quorate) && fenced.isEmpty() && !course.fenced().isEmpty()) {
@@ -99,25 +100,25 @@ final class PlanningSteps {
             }
             return "Without quorum, the DC starts no resources and fences %s.".formatted(fenced.isEmpty() ? "no nodes" : Names.listed(fenced, Prose.MOST));
         }
-        List<String> parts = new ArrayList<>();
+        Clauses parts = new Clauses(counts, new ArrayList<>());
         Stream<String> stoppedGuests = course.fencedGuests().stream().filter(guest -> guest.method() == GuestFencing.Method.STOP)
                 .map(GuestFencing::label);
         Stream<String> targets = course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node));
-        plan("fence %s", Stream.concat(targets, stoppedGuests), parts);
-        plan(course.isStart() ? "connect to %s" : "connect to %s from another node", late.reconnected().stream(), parts);
-        plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
-                        && fate.turn() != Turn.MIGRATED).map(Fate::instance), parts);
-        plan("migrate %s", course.fates().stream().filter(fate -> fate.turn() == Turn.MIGRATED).map(Fate::instance), parts);
-        plan("demote %s", course.fates().stream().filter(fate -> fate.turn() == Turn.DEMOTED).map(Fate::instance), parts);
-        plan("promote %s", course.fates().stream().filter(fate -> !late.isAbout(fate)).filter(Fate::isPromotedAnew)
-                .map(Fate::instance), parts);
+        parts.add("fence %s", Stream.concat(targets, stoppedGuests), "node");
+        parts.add(course.isStart() ? "connect to %s" : "connect to %s from another node", late.reconnected().stream(), "node");
+        parts.add("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
+                        && fate.turn() != Turn.MIGRATED).map(Fate::instance), "resource");
+        parts.add("migrate %s", course.fates().stream().filter(fate -> fate.turn() == Turn.MIGRATED).map(Fate::instance), "resource");
+        parts.add("demote %s", course.fates().stream().filter(fate -> fate.turn() == Turn.DEMOTED).map(Fate::instance), "resource");
+        parts.add("promote %s", course.fates().stream().filter(fate -> !late.isAbout(fate)).filter(Fate::isPromotedAnew)
+                .map(Fate::instance), "resource");
         List<Fate> ending = resources(course).filter(Fate::isListed).filter(fate -> !late.isAbout(fate)).filter(fate -> fate.to().isEmpty())
                 .filter(fate -> !isHeld(fate) && !isTried(fate)).toList();
-        plan("move or stop %s (blocked)", course.fates().stream().filter(PlanningSteps::isHeld).map(Fate::instance), parts);
+        parts.add("move or stop %s (blocked)", course.fates().stream().filter(PlanningSteps::isHeld).map(Fate::instance), "resource");
         Stream<Fate> endedInstances = course.fates().stream().filter(fate -> fate.turn() == Turn.ENDED && fate.isListed() && !late.isAbout(fate));
-        plan("stop %s", Stream.concat(ending.stream(), endedInstances).filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::label), parts);
-        plan("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::label), parts);
-        return "The DC schedules these actions: %s.".formatted(parts.isEmpty() ? "move fence devices" : String.join("; ", parts));
+        parts.add("stop %s", Stream.concat(ending.stream(), endedInstances).filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::label), "resource");
+        parts.add("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::label), "resource");
+        return "The DC schedules these actions: %s.".formatted(parts.texts().isEmpty() ? "move fence devices" : String.join("; ", parts.texts()));
     }
 
     private static boolean isTried(Fate fate) {
@@ -129,10 +130,13 @@ final class PlanningSteps {
                 && (reason == Reason.DEADLOCK || reason == Reason.HELD)).isPresent();
     }
 
-    private static void plan(String what, Stream<String> names, List<String> parts) {
-        List<String> all = names.toList();
-        if (!all.isEmpty()) {
-            parts.add(what.formatted(Names.listed(all, Prose.MOST)));
+    private record Clauses(boolean counts, List<String> texts) {
+
+        void add(String what, Stream<String> names, String noun) {
+            List<String> all = names.toList();
+            if (!all.isEmpty()) {
+                texts.add(what.formatted(counts ? StepChange.named(all, noun) : Names.listed(all, Prose.MOST)));
+            }
         }
     }
 

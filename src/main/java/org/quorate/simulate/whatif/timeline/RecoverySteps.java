@@ -189,13 +189,18 @@ final class RecoverySteps {
                 all.stream().anyMatch(order::awaitsUnmeasuredDatabase), all.stream().map(RecoveryAction::action).toList());
     }
 
+    private static String booted(String guests, List<RecoveryAction> all) {
+        return "%s %s booted and reconnected to the cluster.".formatted(guests, Count.form(names(all).size(), "has", "have"));
+    }
+
     /// The connection to a remote node is no move: the node stays where it is.
     private static Words withChange(Words words, Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
         return all.getFirst().primitive().isRemoteConnection() ? words : switch (all.getFirst().deed()) {
             case START -> words.withChange(StepChange.ofStarts(all, lane.subject() == Subject.SERVICES ? "resource" : "VM"));
             case MIGRATE -> words.withChange(StepChange.ofMigrations(all));
             case PROMOTE -> words.withChange(StepChange.ofPromotions(all, order.actions(), words.text()));
-            case DEMOTE, STOP, BOOT -> words;
+            case BOOT -> words.withCaption(booted(StepChange.named(names(all), "guest"), all));
+            case DEMOTE, STOP -> words;
         };
     }
 
@@ -225,8 +230,8 @@ final class RecoverySteps {
             case START -> new Words(
                     (lane.subject() == Subject.SERVICES ? "start on " : Count.form(all.size(), "VM starts on ", "VMs start on ")) + targets,
                     "%s.".formatted(running), "%s; start timeout %s at worst".formatted(typically, worst)).withMilestone(running);
-            case BOOT -> new Words("connect", "%s %s booted and reconnected to the cluster.".formatted(Names.listed(names(all), Prose.MOST),
-                    Count.form(names(all).size(), "has", "have")), "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
+            case BOOT -> new Words("connect", booted(Names.listed(names(all), Prose.MOST), all),
+                    "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
             case PROMOTE -> new Words("promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")),
                     "%s; promote timeout %s at worst".formatted(typically, worst)).withMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
         };

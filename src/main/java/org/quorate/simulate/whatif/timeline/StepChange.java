@@ -9,31 +9,45 @@ import org.quorate.text.Names;
 
 /// Tells what a step changes, for a caption beside a picture. It omits what was true before, such as the node of a restarted service.
 ///
-/// @param moves    one for each resource that now runs elsewhere: `guest06: node06 → node07`
+/// @param moves    one for each resource that now runs elsewhere
 /// @param sentence what else has happened
-public record StepChange(List<String> moves, String sentence) {
+/// @param plural   how several alike steps are told
+public record StepChange(List<Move> moves, String sentence, Optional<Plural> plural) {
 
+    public static final String NAMES = "{names}";
     private static final int MOST_NAMES = 4;
 
     public StepChange {
         moves = List.copyOf(moves);
     }
 
-    /// Returns the change of one step of a timeline. The last step repeats the moves of all steps, because it shows the result.
-    public static StepChange shown(TimelineStep step, List<TimelineStep> timeline) {
-        return step.equals(timeline.getLast()) ? upTo(step, timeline) : step.change();
+    StepChange(List<Move> moves, String sentence) {
+        this(moves, sentence, Optional.empty());
     }
 
-    /// Returns the change of a step with the moves of the steps before it.
-    public static StepChange upTo(TimelineStep step, List<TimelineStep> timeline) {
-        List<String> moves = timeline.subList(0, timeline.indexOf(step) + 1).stream().flatMap(each -> each.change().moves().stream())
-                .distinct().toList();
-        return new StepChange(moves, step.change().sentence());
+    /// Steps with equal plurals share a sentence.
+    ///
+    /// @param pattern has [#NAMES] for their subjects
+    /// @param reason  the kind of their reasons if the pattern omits these, so that an example has to follow; otherwise empty
+    public record Plural(String pattern, String reason) {
+    }
+
+    /// @param noun what one of many such moves is called: `guest`
+    public record Move(String noun, String name, String from, String to) {
+
+        public String caption() {
+            return moveCaption(name, from, to);
+        }
+    }
+
+    /// Names a few objects, and counts many, whose names are in the picture.
+    public static String named(List<String> names, String noun) {
+        return Names.orCounted(names, MOST_NAMES, noun);
     }
 
     /// @param kind the word for one of the resources
     static StepChange ofStarts(List<RecoveryAction> starts, String kind) {
-        List<String> moves = new ArrayList<>();
+        List<Move> moves = new ArrayList<>();
         List<String> restarted = new ArrayList<>();
         List<String> started = new ArrayList<>();
         for (RecoveryAction start : starts) {
@@ -43,7 +57,7 @@ public record StepChange(List<String> moves, String sentence) {
             } else if (from.get().equals(start.place())) {
                 restarted.add(name(start));
             } else {
-                moves.add(moveCaption(name(start), from.get(), start.place()));
+                moves.add(new Move(noun(start, kind), name(start), from.get(), start.place()));
             }
         }
         List<String> sentences = new ArrayList<>();
@@ -52,18 +66,18 @@ public record StepChange(List<String> moves, String sentence) {
         }
         List<String> names = restarted.stream().distinct().toList();
         if (!names.isEmpty()) {
-            sentences.add(Names.listed(names, MOST_NAMES) + Count.form(names.size(), " has", " have") + " restarted.");
+            sentences.add(named(names, kind) + Count.form(names.size(), " has", " have") + " restarted.");
         }
         if (!started.isEmpty()) {
-            sentences.add("Started: " + Names.listed(started, MOST_NAMES) + ".");
+            sentences.add("Started: " + named(started, kind) + ".");
         }
         return new StepChange(moves, String.join(" ", sentences));
     }
 
     static StepChange ofMigrations(List<RecoveryAction> migrations) {
-        List<String> moves = new ArrayList<>();
+        List<Move> moves = new ArrayList<>();
         for (RecoveryAction migration : migrations) {
-            migration.fate().from().ifPresent(from -> moves.add(moveCaption(name(migration), from, migration.place())));
+            migration.fate().from().ifPresent(from -> moves.add(new Move(noun(migration, "VM"), name(migration), from, migration.place())));
         }
         return new StepChange(moves, "Live migration is complete.");
     }
@@ -72,16 +86,20 @@ public record StepChange(List<String> moves, String sentence) {
     ///
     /// @param all the actions of the transition
     static StepChange ofPromotions(List<RecoveryAction> promotions, List<RecoveryAction> all, String sentence) {
-        List<String> moves = new ArrayList<>();
+        List<Move> moves = new ArrayList<>();
         for (RecoveryAction promotion : promotions) {
             List<String> demoted = all.stream()
                     .filter(action -> action.deed() == Deed.DEMOTE && action.fate().resource().equals(promotion.fate().resource()))
                     .map(RecoveryAction::place).toList();
             if (demoted.size() == 1 && !demoted.contains(promotion.place())) {
-                moves.add(moveCaption(promotion.fate().resource() + " (promoted)", demoted.getFirst(), promotion.place()));
+                moves.add(new Move("promoted role", promotion.fate().resource() + " (promoted)", demoted.getFirst(), promotion.place()));
             }
         }
         return new StepChange(moves, sentence);
+    }
+
+    private static String noun(RecoveryAction action, String kind) {
+        return action.primitive().guestNode().isPresent() ? "guest" : kind;
     }
 
     private static String name(RecoveryAction action) {

@@ -36,6 +36,14 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
             return new Words(label, text, origin, Optional.of(line), change);
         }
 
+        Words withCaption(String sentence) {
+            return withChange(new StepChange(List.of(), sentence));
+        }
+
+        Words withPlural(String pattern) {
+            return withChange(new StepChange(List.of(), text, Optional.of(new StepChange.Plural(pattern, ""))));
+        }
+
         Words withChange(StepChange told) {
             return new Words(label, text, origin, milestone, told);
         }

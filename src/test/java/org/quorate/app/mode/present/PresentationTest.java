@@ -24,6 +24,7 @@ import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.lesson.LessonRoom;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Viewport;
+import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -151,7 +152,7 @@ class PresentationTest {
         assertThat(caption()).contains("Host node05 fails.", "Step 1 of");
         press(KeyCode.END);
         assertThat(caption()).contains("If host node05 fails, 4 services are down", "Showing 5 of 16 hosts.");
-        assertThat(painted("#present-moves")).contains("guest05: node05 → node06", "guest53: node05 → node09");
+        assertThat(painted("#present-moves")).isEqualTo("4 guests move from node05 to 4 nodes.");
         assertReadable("node05", "node06", "node09", "guest05", "guest21", "guest37", "guest53", "web05", "db53");
         assertThat(window.lookup("#present-export-picture").queryButton().getText()).isEqualTo("Slide…");
         assertThat(diagram().getWidth() * diagram().getHeight()).isGreaterThan(0.75 * 1280 * 720);
@@ -165,6 +166,43 @@ class PresentationTest {
         Frames.until(() -> Files.exists(slide) && caption().contains("slide.png was saved."));
         Image image = new Image(slide.toUri().toString());
         assertThat(List.of(image.getWidth(), image.getHeight())).containsExactly(1920.0, 1080.0);
+    }
+
+    @Test
+    void aRackFailureIsToldOnceForTheBackRow() throws Exception {
+        open(REFERENCE);
+        presentOnAProjector();
+        type("rack-b");
+        press(KeyCode.ENTER, KeyCode.END);
+
+        assertThat(caption()).contains("Step 10 of 10");
+        assertThat(painted("#present-moves")).isEqualTo("16 guests move from rack-b to the other 3 racks.");
+        assertThat(texts()).allMatch(text -> text.font().size() >= 15).filteredOn(text -> text.text().startsWith("guest")).hasSize(16);
+    }
+
+    @Test
+    void theResultSaysThatNodesStayUnfenced() throws Exception {
+        open(Path.of("src/test/resources/cases/canvas/sixty-nodes.yaml"));
+        presentOnAProjector();
+        type("rack2");
+        press(KeyCode.ENTER, KeyCode.END);
+
+        assertThat(painted("#present-caption")).endsWith("12 nodes cannot be fenced.");
+    }
+
+    @Test
+    void aFailedClusterNodeHasLostItsVoteAndItsGuestIsFenced() throws Exception {
+        open(Path.of("samples/three-node-remotes-guests.yaml"));
+        presentOnAProjector();
+        type("node1");
+        press(KeyCode.ENTER);
+        for (int step = 0; step < 10 && !caption().contains("guest2 is fenced"); step++) {
+            press(KeyCode.RIGHT);
+        }
+
+        assertThat(texts()).extracting(Shape.Text::text).contains("cluster node · vote lost").doesNotContain("sw-1");
+        assertThat(diagram().shown().orElseThrow().fitted().groups()).extracting(Group::name)
+                .anyMatch(name -> name.contains("guest2") && name.contains("fenced"));
     }
 
     @Test

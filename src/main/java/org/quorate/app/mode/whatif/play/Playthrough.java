@@ -21,6 +21,7 @@ import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.explain.StepCaption;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
@@ -86,6 +87,10 @@ public final class Playthrough {
                 latest += outcomes.get(i).ended().bound();
             }
             return List.copyOf(all);
+        }
+
+        boolean isToldWith(Moment other) {
+            return outcome == other.outcome && StepCaption.areJoint(step, other.step);
         }
 
         /// In ms after the first events.
@@ -173,9 +178,30 @@ public final class Playthrough {
         return now;
     }
 
+    /// Returns the last moment of each step that a reader is told. Simultaneous moments are one such step.
+    public List<Integer> stops() {
+        List<Moment> all = moments();
+        return IntStream.range(0, all.size()).filter(i -> i == all.size() - 1 || !all.get(i).isToldWith(all.get(i + 1))).boxed().toList();
+    }
+
+    /// Returns the index of the stop to which the present moment belongs.
+    public int stop() {
+        return (int) stops().stream().filter(last -> last < now).count();
+    }
+
+    /// @param isSummary whether the moves of the earlier steps are told too
+    public StepCaption caption(boolean isSummary) {
+        List<Integer> stops = stops();
+        int stop = stop();
+        List<Moment> told = moments.subList(stop == 0 ? 0 : stops.get(stop - 1) + 1, stops.get(stop) + 1);
+        Outcome outcome = outcomes.get(told.getFirst().outcome());
+        List<TimelineStep> steps = told.stream().map(Moment::step).toList();
+        return StepCaption.of(facts(), outcome, steps, isSummary || steps.getLast().equals(outcome.timeline().getLast()));
+    }
+
     /// Whether all is over at the moment that is looked at.
     public boolean isAtEnd() {
-        return now >= moments().size() - 1;
+        return stop() >= stops().size() - 1;
     }
 
     /// What is so at the moment that is looked at; empty when nothing has happened.

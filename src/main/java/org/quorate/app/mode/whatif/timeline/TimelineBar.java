@@ -25,11 +25,11 @@ import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.widget.control.Buttons;
-import org.quorate.drawing.shape.Font;
-import org.quorate.drawing.sketch.MoveLines;
 import org.quorate.drawing.state.StandingsReading;
+import org.quorate.simulate.explain.StepCaption;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.timeline.StepChange;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -42,9 +42,6 @@ public final class TimelineBar extends VBox implements Playback {
     /// below this width the sentence has a row of its own
     private static final double WIDE = 760;
 
-    /// the font of `#timeline-words`
-    private static final Font WORDS = Font.text(13, Font.Weight.SEMI_BOLD);
-    private static final int WORD_LINES = 2;
     /// the height of `.timeline-told` in an unfolded bar
     private static final double HEAD_HEIGHT = 48;
 
@@ -72,7 +69,7 @@ public final class TimelineBar extends VBox implements Playback {
     private boolean isFolded;
     /// Whether the user has folded or unfolded the lanes.
     private boolean isChosen;
-    private MoveLines said = new MoveLines(List.of(), "");
+    private StepCaption said = new StepCaption("", "", "");
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
 
     public TimelineBar(Playthrough playthrough) {
@@ -89,7 +86,6 @@ public final class TimelineBar extends VBox implements Playback {
         detail.setWrapText(true);
         detail.setMinHeight(USE_PREF_SIZE);
         words.setMaxWidth(Double.MAX_VALUE);
-        words.widthProperty().subscribe(this::writeWords);
         play.getStyleClass().remove("flat");
         play.getStyleClass().add("accent");
         clock.setCycleCount(Animation.INDEFINITE);
@@ -203,19 +199,21 @@ public final class TimelineBar extends VBox implements Playback {
         if (!hasSteps()) {
             return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
         }
-        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(summary.verdict(), said.moves(), position() + ": " + said.sentence()))
-                .orElseGet(() -> new Caption(said.sentence(), said.moves(), position() + "."));
+        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(answer(summary), said.moves(), position() + ": " + said.sentence()))
+                .orElseGet(() -> new Caption(said.sentence(), said.moves(), (position() + ". " + said.purpose()).strip()));
+    }
+
+    /// A verdict without an outage would hide that nodes stay unfenced.
+    private String answer(ImpactSummary summary) {
+        Outcome outcome = playthrough.outcomes().get(playthrough.moments().get(playthrough.now()).outcome());
+        List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList();
+        return summary.verdict() + (unfenced.isEmpty() ? "" : " " + StepChange.named(unfenced, "node") + " cannot be fenced.");
     }
 
     @Override
     public Caption slideCaption() {
         Caption caption = caption();
-        Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
-        return new Caption(caption.text(), StepChange.upTo(moment.step(), timeline(moment)).moves(), caption.detail());
-    }
-
-    private List<TimelineStep> timeline(Playthrough.Moment moment) {
-        return playthrough.outcomes().get(moment.outcome()).timeline();
+        return new Caption(caption.text(), playthrough.caption(true).moves(), caption.detail());
     }
 
     /// Returns the number, the time and the words of the present step.
@@ -228,7 +226,7 @@ public final class TimelineBar extends VBox implements Playback {
     }
 
     private String number() {
-        return "Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "");
+        return "Step " + (playthrough.stop() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.stops().size() : "");
     }
 
     @Override
@@ -252,7 +250,8 @@ public final class TimelineBar extends VBox implements Playback {
 
     @Override
     public void step(int by) {
-        playthrough.look(playthrough.now() + by);
+        List<Integer> stops = playthrough.stops();
+        playthrough.look(stops.isEmpty() ? 0 : stops.get(Math.clamp(playthrough.stop() + by, 0, stops.size() - 1)));
     }
 
     @Override
@@ -295,24 +294,24 @@ public final class TimelineBar extends VBox implements Playback {
         String details = "";
         if (playthrough.moments().isEmpty()) {
             time.setText(StandingsReading.clock(0));
-            said = new MoveLines(List.of(), "No events yet. The cluster is in its initial state.");
+            said = new StepCaption("No events yet. The cluster is in its initial state.", "", "");
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
             Outcome outcome = playthrough.outcomes().get(moment.outcome());
             // "continues unchanged" would hide an outage that the cluster does not notice
             boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
-            StepChange change = StepChange.shown(moment.step(), timeline(moment));
+            StepCaption own = playthrough.caption(false);
             // The verdict counts services where the step would list some of many resources.
             boolean endsWithManyLosses = playthrough.isAtEnd() && moment.step().kind() == TimelineStep.Kind.LOSS
                     && moment.step().lane().names().size() > Prose.MOST;
-            said = new MoveLines(change.moves(), playthrough.summary().filter(_ -> isUnnoticed || endsWithManyLosses)
-                    .map(ImpactSummary::verdict).orElse(change.sentence()));
+            said = new StepCaption(playthrough.summary().filter(_ -> isUnnoticed || endsWithManyLosses)
+                    .map(ImpactSummary::verdict).orElse(own.sentence()), own.moves(), own.purpose());
             details = detail(moment);
         }
         detail.setText(isFolded && hasSteps() ? number() : details);
         detail.setManaged(!isFolded || hasSteps());
-        writeWords();
+        words.setText(said.text());
         // An audience, which follows from the first step, reads each caption.
         clock.setRate(playthrough.startsAtFirstStep() ? PACE.toMillis() / readingTime(words.getText()).toMillis() : 1);
         words.setTooltip(tooltip(said.text()));
@@ -327,12 +326,6 @@ public final class TimelineBar extends VBox implements Playback {
         play.setDisable(!hasLanes);
         lanes.setManaged(lanes.isVisible());
         lanes.show();
-    }
-
-    private void writeWords() {
-        // JavaFX may need a little more room than the bundled metrics.
-        double width = words.getWidth() - 2 * WORDS.size();
-        words.setText(said.moves().isEmpty() || width <= 0 ? said.text() : String.join("\n", said.lines(WORDS, width, WORD_LINES)));
     }
 
     private static Tooltip tooltip(String text) {

@@ -25,7 +25,8 @@ public final class KnownOptions {
     /// what a fence agent has for its command line, and what the cluster gives it
     private static final Set<String> NOT_SET_BY_HAND = Set.of("action", "help", "version", "usage", "nodename");
 
-    private static final Set<String> WRITTEN_BY_PACEMAKER = Set.of("cluster-infrastructure", "dc-version", "have-watchdog", "last-lrm-refresh");
+    static final Set<String> WRITTEN_BY_PACEMAKER =
+            Set.of("cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh");
     private static final Set<String> ON_OPERATIONS_ONLY = Set.of("description", "enabled", "role");
 
     private KnownOptions() {

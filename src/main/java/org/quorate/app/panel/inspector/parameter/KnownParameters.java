@@ -34,6 +34,7 @@ import org.quorate.app.panel.inspector.editor.FormRows;
 import org.quorate.app.panel.inspector.editor.RowButtons;
 import org.quorate.app.panel.inspector.editor.WideEditor;
 import org.quorate.app.panel.inspector.parameter.ParameterWords.Section;
+import org.quorate.model.Cluster;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -183,6 +184,10 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         values.stream().flatMap(value -> plain(value).stream()).flatMap(set -> set.pairs().stream()).filter(KnownParameters::isPlain)
                 .forEach(pair -> shown.putIfAbsent(pair.name(), describe(pair.name())));
         all.stream().filter(parameter -> wanted.contains(parameter.name())).forEach(parameter -> shown.putIfAbsent(parameter.name(), parameter));
+        if (isOfCluster()) {
+            // The attribute sets show them.
+            shown.keySet().removeAll(KnownOptions.WRITTEN_BY_PACEMAKER);
+        }
         return shown.values().stream().filter(parameter -> !isOwn(parameter)).toList();
     }
 
@@ -240,8 +245,18 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     /// Whether the fields leave out something that counts: rules, other sets, values that stand elsewhere.
     private boolean isMoreThanFields() {
-        return values.stream().anyMatch(value -> value.size() > 1) || values.stream().flatMap(List::stream)
+        return values.stream().flatMap(value -> value.stream().skip(1)).anyMatch(this::matters) || values.stream().flatMap(List::stream)
                 .anyMatch(set -> set.rule().isPresent() || set.reference().isPresent() || !set.pairs().stream().allMatch(KnownParameters::isPlain));
+    }
+
+    /// Agents keep their own notes in further sets of the cluster's properties.
+    private boolean matters(NvSet further) {
+        Set<String> options = names(known());
+        return !isOfCluster() || further.pairs().stream().anyMatch(pair -> options.contains(pair.name()));
+    }
+
+    private boolean isOfCluster() {
+        return !owners.isEmpty() && owners.getFirst() instanceof Cluster;
     }
 
     private void unfoldSets() {
