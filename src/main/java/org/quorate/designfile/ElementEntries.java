@@ -56,13 +56,28 @@ public final class ElementEntries {
         return entries;
     }
 
+    /// Returns the items of those [#named] entries that are lists.
+    public static Map<String, List<String>> namedItems(PhysicalElement element, Topology topology) {
+        Map<String, List<String>> lists = new LinkedHashMap<>();
+        for (Node.Entry entry : ((Mapping) node(element)).entries()) {
+            if (entry.value() instanceof Sequence sequence) {
+                lists.put(entry.name(), items(sequence, part(element, entry), topology));
+            }
+        }
+        return lists;
+    }
+
+    private static List<String> items(Sequence sequence, Object value, Topology topology) {
+        return IntStream.range(0, sequence.items().size()).mapToObj(i -> words(sequence.items().get(i), ((List<?>) value).get(i), topology))
+                .toList();
+    }
+
     /// @param value what the node was written of: its type tells a reference from a text
     private static String words(Node node, Object value, Topology topology) {
         return switch (node) {
             case Scalar scalar ->
                     value instanceof ElementId id ? topology.find(id).map(Element::name).orElse(scalar.text()) : scalar.text();
-            case Sequence sequence -> IntStream.range(0, sequence.items().size())
-                    .mapToObj(i -> words(sequence.items().get(i), ((List<?>) value).get(i), topology)).collect(Collectors.joining(", "));
+            case Sequence sequence -> String.join(", ", items(sequence, value, topology));
             case Mapping mapping when mapping.entries().isEmpty() -> "not described";
             case Mapping mapping -> mapping.entries().stream().map(entry -> {
                 String words = words(entry.value(), part(value, entry), topology);

@@ -35,6 +35,11 @@ record Alignment(Design before, Design after) {
         return Facts.of(design.topology()).strays().size();
     }
 
+    /// The same from a variant of the earlier design that has some of the later names.
+    Alignment from(Design renamed) {
+        return new Alignment(inOrderOf(before, renamed), after);
+    }
+
     /// The later design with some changes undone.
     Design without(List<ObjectChange> changes) {
         return undo(changes, before, after);

@@ -70,7 +70,8 @@ final class ApparentConsequences {
     /// A goal also changes if its service is renamed. The earlier goals then apply to nothing.
     private boolean mayAskForLess(ObjectChange change) {
         boolean keepsServices = designs.aligned().before().goals().stream().flatMap(goal -> goal.services().stream())
-                .allMatch(name -> designs.earlier().resources().find(name).isEmpty() || designs.later().resources().find(name).isPresent());
+                .allMatch(name -> designs.old().facts().resources().find(name).isEmpty()
+                        || designs.later().resources().find(name).isPresent());
         return change.key().type() == Type.INTENTIONS || (change.key().type() == Type.GOAL && keepsServices);
     }
 

@@ -3,10 +3,13 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Observed;
 import org.quorate.export.change.HardwareMatch;
+import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.comparison.FailureHarms;
@@ -14,7 +17,9 @@ import org.quorate.simulate.comparison.FailureHarms;
 /// The two sides of a comparison as the rules and the scheduler see them. It also judges variants of them in the same way.
 final class ComparedDesigns {
 
-    private final Alignment aligned;
+    private final Alignment applied;
+    private final Lazy<Replacements> replacements;
+    private final Lazy<Alignment> aligned = new Lazy<>(this::withNewNames);
     private final Optional<Observed> status;
     private final Checker checker;
     private final Facts earlier;
@@ -24,19 +29,46 @@ final class ComparedDesigns {
     private final Lazy<Verdicts> now;
     private final Lazy<GoalComparison> goals = new Lazy<>(() -> new GoalComparison(old().check(), now().check()));
 
-    ComparedDesigns(Alignment aligned, Optional<Observed> status, Checker checker, KnownFacts known) {
-        this.aligned = aligned;
+    ComparedDesigns(Alignment applied, List<ObjectChange> changes, Optional<Observed> status, Checker checker, KnownFacts known) {
+        this.applied = applied;
         this.status = status;
         this.checker = checker;
-        earlier = facts(aligned.before(), known);
-        later = facts(aligned.after(), new KnownFacts(List.of(earlier)).and(known));
-        hardware = new Lazy<>(() -> new HardwareMatch(aligned.before().topology(), aligned.after().topology()));
-        old = new Lazy<>(() -> verdicts(aligned.before(), earlier, Scope.everything(List.of())));
-        now = new Lazy<>(() -> verdicts(aligned.after(), later, Scope.everything(List.of())));
+        earlier = facts(applied.before(), known);
+        later = facts(applied.after(), new KnownFacts(List.of(earlier)).and(known));
+        replacements = new Lazy<>(() -> new Replacements(earlier, later, changes));
+        hardware = new Lazy<>(() -> new HardwareMatch(applied.before().topology(), applied.after().topology()));
+        old = new Lazy<>(() -> verdicts(aligned().before(), facts(aligned().before()), Scope.everything(List.of())));
+        now = new Lazy<>(() -> verdicts(applied.after(), later, Scope.everything(List.of())));
     }
 
+    /// A new name breaks the scheduler's ties differently, which is neither better nor worse. So the earlier design is judged with the
+    /// new names, unless they cause or hide a kind of finding. A status has the old names.
+    private Alignment withNewNames() {
+        Design renamed = status.isPresent() ? applied.before() : replacements().renamed(applied.before());
+        if (renamed.equals(applied.before())) {
+            return applied;
+        }
+        Alignment candidate = applied.from(renamed);
+        return kindsOfFindings(candidate.before()).equals(kindsOfFindings(applied.before())) ? candidate : applied;
+    }
+
+    private Set<List<?>> kindsOfFindings(Design design) {
+        return checker.check(design, facts(design), _ -> true).findings().stream()
+                .<List<?>>map(finding -> List.of(finding.rule(), finding.severity())).collect(Collectors.toSet());
+    }
+
+    /// Returns the two designs as they are judged.
     Alignment aligned() {
-        return aligned;
+        return aligned.get();
+    }
+
+    /// Returns the two designs as Pacemaker has them, which stops and starts a renamed resource.
+    Alignment applied() {
+        return applied;
+    }
+
+    Replacements replacements() {
+        return replacements.get();
     }
 
     Facts earlier() {
@@ -73,7 +105,7 @@ final class ComparedDesigns {
     }
 
     Verdicts verdicts(Design variant, Facts facts, Scope scope) {
-        return Verdicts.of(variant, facts, checker, scope, hardware.get()::successor);
+        return Verdicts.of(variant, facts, checker, scope, id -> replacements().successor(hardware.get().successor(id)));
     }
 
     /// Compares the earlier design with a variant of the later one, far enough to tell whether it has some consequences too.

@@ -14,10 +14,9 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.SettingProcedure;
-import org.quorate.export.pcs.HardwareSteps;
-import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.export.pcs.StepList;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -43,6 +42,7 @@ public final class Comparison {
     private final Optional<ComparedDesigns> designs;
     private final Lazy<ApparentConsequences> apparent = new Lazy<>(() -> new ApparentConsequences(sides(), paperwork()));
     private final Lazy<List<ResourceMove>> moves = new Lazy<>(this::findMoves);
+    private final Lazy<StepList> steps;
     private final Lazy<List<Hazard>> hazards = new Lazy<>(this::findHazards);
 
     /// A script needs no failures, so they are simulated on demand.
@@ -51,6 +51,7 @@ public final class Comparison {
     private Comparison(Design earlier, Design later, Optional<Observed> status, Checker checker, List<OperatorSetting> kept,
             KnownFacts known) {
         scripted = new ScriptedChange(earlier, later, kept, status, checker::described);
+        steps = new Lazy<>(scripted::steps);
         before = scripted.before();
         after = scripted.after();
         // the earlier design decides, so that both sides begin in the same state
@@ -60,8 +61,8 @@ public final class Comparison {
         elsewhere = elsewhere(before, after);
         // Goals, typical times and accepted risks can change a result although the cluster is the same.
         designs = all().isEmpty() ? Optional.empty() : Optional.of(
-                new ComparedDesigns(Alignment.of(scripted.prepared(), scripted.deployed(), all()), this.status, checker.forCluster(),
-                        known));
+                new ComparedDesigns(Alignment.of(scripted.prepared(), scripted.deployed(), all()), all(), this.status,
+                        checker.forCluster(), known));
     }
 
     static Optional<Observed> startingStatus(Design before, Optional<Observed> status) {
@@ -182,12 +183,6 @@ public final class Comparison {
     /// How many resources that interrupts. Fence devices do not count: they fence wherever they run.
     public long interrupted() {
         return Interruptions.among(moves(), before.topology()).stream().map(ResourceMove::resource).distinct().count();
-    }
-
-    /// Whether work in the machine room takes equipment down. What that interrupts is not among the moves.
-    public boolean needsHardwareOutage() {
-        return judged().stream().flatMap(both -> HardwareSteps.between(both.earlier(), both.later()).stream())
-                .flatMap(step -> step.hardware().stream()).anyMatch(ManualStep.Hardware::causesOutage);
     }
 
     /// Says which services the change script interrupts; empty if it interrupts none.
@@ -314,7 +309,11 @@ public final class Comparison {
 
     /// Returns the numbered steps of the change; none if its script does everything.
     public List<String> manualSteps() {
-        return scripted.steps();
+        return steps().texts();
+    }
+
+    public StepList steps() {
+        return steps.get();
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

@@ -18,6 +18,7 @@ import org.quorate.export.change.ValueKey;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Info;
 import org.quorate.model.Note;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
@@ -29,6 +30,8 @@ import org.quorate.text.Ranges;
 
 /// Differences between two designs outside the cluster and its hardware. No script applies them.
 public final class MetadataChanges {
+
+    private static final String TASKS = "outside";
 
     private MetadataChanges() {
     }
@@ -48,7 +51,8 @@ public final class MetadataChanges {
         List<ObjectChange> changes = new ArrayList<>();
         for (ObjectKey key : keys) {
             List<ValueChange> values = ValueChange.between(ValueKey.byKey(old.getOrDefault(key, none).values()),
-                    ValueKey.byKey(now.getOrDefault(key, none).values()));
+                    ValueKey.byKey(now.getOrDefault(key, none).values())).stream()
+                    .map(value -> isOfTasks(key, value) ? value.ofList(tasks(before), tasks(after)) : value).toList();
             Kind kind = !old.containsKey(key) ? Kind.ADDED : now.containsKey(key) ? Kind.CHANGED : Kind.REMOVED;
             if (!values.isEmpty()) {
                 changes.add(new ObjectChange(ObjectChange.Part.DESIGN, kind, key, key.title(),
@@ -56,6 +60,31 @@ public final class MetadataChanges {
             }
         }
         return List.copyOf(changes);
+    }
+
+    private static boolean isOfTasks(ObjectKey key, ValueChange value) {
+        return key.type() == Type.DESCRIPTION && value.key().equals(ValueKey.of(TASKS));
+    }
+
+    private static List<String> tasks(Design design) {
+        return design.info().listedTasks().stream()
+                .map(task -> ElementEntries.of(Info.EMPTY.withTasks(List.of(task))).getOrDefault(TASKS, "")).toList();
+    }
+
+    /// Returns the changes without the new tasks, for a text whose steps have them.
+    public static List<ObjectChange> withoutNewTasks(List<ObjectChange> changes) {
+        List<ObjectChange> rest = new ArrayList<>();
+        for (ObjectChange change : changes) {
+            List<ValueChange> values = new ArrayList<>();
+            for (ValueChange value : change.values()) {
+                boolean hasTasks = isOfTasks(change.key(), value) && !value.items().isEmpty();
+                values.addAll(hasTasks ? value.items().stream().filter(task -> task.before().isPresent()).toList() : List.of(value));
+            }
+            if (!values.isEmpty()) {
+                rest.add(new ObjectChange(change.part(), change.kind(), change.key(), change.title(), change.element(), values));
+            }
+        }
+        return rest;
     }
 
     private static Map<ObjectKey, Entry> entries(Design design) {

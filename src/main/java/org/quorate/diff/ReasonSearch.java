@@ -41,7 +41,7 @@ record ReasonSearch(Comparison comparison, ComparedDesigns designs, ChangeImpact
         found.putAll(new Causes(all, this::remaining, MOST_GOAL_SEARCHES, unwanted)
                 .of(consequences.stream().filter(Consequence::isOfGoals).toList(), all.size() <= MOST_GOAL_SEARCHES ? all : List.of()));
         Map<Consequence, List<ObjectChange>> ordered = new LinkedHashMap<>();
-        consequences.forEach(each -> ordered.put(each, found.get(each)));
+        consequences.forEach(each -> ordered.put(each, designs.replacements().completed(found.getOrDefault(each, List.of()))));
         return ordered;
     }
 
@@ -53,7 +53,7 @@ record ReasonSearch(Comparison comparison, ComparedDesigns designs, ChangeImpact
     }
 
     private List<Consequence> remaining(List<ObjectChange> undone, List<Consequence> asked) {
-        Design design = designs.aligned().without(undone);
+        Design design = designs.aligned().without(designs.replacements().completed(undone));
         Facts facts = designs.facts(design);
         Set<String> keys =
                 designs.consequencesOf(design, facts, asked, impact.pairs()).stream().map(Consequence::key).collect(Collectors.toSet());
@@ -85,7 +85,7 @@ record ReasonSearch(Comparison comparison, ComparedDesigns designs, ChangeImpact
     }
 
     private Verdicts verdictsWithout(ObjectChange change) {
-        Design without = designs.aligned().without(List.of(change));
+        Design without = designs.aligned().without(designs.replacements().completed(List.of(change)));
         return without.equals(designs.aligned().before()) ? designs.old()
                 : designs.verdicts(without, designs.facts(without), Scope.everything(List.of()));
     }
@@ -105,7 +105,7 @@ record ReasonSearch(Comparison comparison, ComparedDesigns designs, ChangeImpact
     }
 
     private List<ResourceMove> movesWithout(List<ObjectChange> undone) {
-        return new ResourceMoves(designs.earlier(), designs.facts(designs.aligned().without(undone))).all();
+        return new ResourceMoves(designs.earlier(), designs.facts(designs.applied().without(undone))).all();
     }
 
     /// What objects of both designs would suffer from without a difference. That half of a new or removed thing is amiss says nothing.

@@ -19,6 +19,7 @@ import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.export.pcs.StepList;
 import org.quorate.model.Design;
 
 /// The differences between two designs, and the script and manual steps that apply them. It simulates nothing.
@@ -100,9 +101,9 @@ public final class ScriptedChange {
                 : ChangeScript.manualSteps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
     }
 
-    /// The same in words, with the functions of the script between them.
-    List<String> steps() {
-        return applied().isEmpty() ? List.of()
+    /// The same with the functions of the script between them.
+    StepList steps() {
+        return applied().isEmpty() ? StepList.NONE
                 : ChangeScript.steps(described.apply(before), described.apply(OperatorSettings.keep(kept, after)), applied(), status);
     }
 }

@@ -76,7 +76,7 @@ class DiffCommandTest {
         assertThat(unsafe).startsWith("Risky change: 0 to add, 1 to change, 0 to remove.\n1 risk during the change. Worse afterwards: ")
                 .containsSubsequence("\n\nRisks during the change\n  - node3 can no longer be fenced.", "\n\nWorse after the change\n",
                         "  error Fencing of node3\n    Before: can be fenced\n", "    Cause:  resource power\n",
-                        "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power\n");
+                        "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power  - pcmk_host_list: node3\n");
         assertThat(saved).hasContent(unsafe);
         assertThat(Answer.to("diff", two, all).out()).contains("Nothing gets worse.", "Use --verbose").doesNotContain("Fencing of node3");
         assertThat(Answer.to("diff", two, all, "--verbose").out()).contains("Better after the change", "  improved Fencing of node3\n");
@@ -255,7 +255,7 @@ class DiffCommandTest {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
         assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
-                "reloads", "consequences", "cutShort", "unsafe");
+                "reloads", "consequences", "cutShort", "unsafe", "steps");
         assertThat(report.at("/changes/0/object").asText()).isEqualTo("resource vm-guest1");
         assertThat(report.at("/changes/0/values/0/after").asText()).isEqualTo("600s");
     }

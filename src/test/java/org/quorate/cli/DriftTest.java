@@ -42,7 +42,7 @@ class DriftTest {
     void anotherOrderOfResourcesAddsNothingToARealChange() throws IOException {
         Answer answer = Answer.to("diff", edited("timeout: 180s", "timeout: 200s"), CLUSTER);
 
-        assertThat(answer.out()).containsSubsequence("0 to add, 1 to change, 0 to remove.\n", "Changes\n  ~ resource app\n");
+        assertThat(answer.out()).containsSubsequence("0 to add, 1 to change, 0 to remove.\n", "Changes\n  ~ resource app  ~ ");
     }
 
     @Test

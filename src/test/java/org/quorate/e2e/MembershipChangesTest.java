@@ -66,7 +66,7 @@ class MembershipChangesTest {
 
     /// Does the numbered steps. A manual one is an edit of the cluster's name, or ends with its command.
     private static void follow(RealCluster cluster, Design before, Design after) {
-        for (String step : ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty())) {
+        for (String step : ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty()).texts()) {
             if (step.startsWith("Run the change script: ")) {
                 Stream.of(step.replaceAll(".*: |\\.", "").split(", ")).forEach(function -> apply(cluster, before, after, function));
             } else if (step.contains("cluster_name")) {

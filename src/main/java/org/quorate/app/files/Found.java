@@ -52,7 +52,7 @@ public record Found(List<Import> imports, Optional<Path> folder) {
     }
 
     /// How the cluster stood, if a CIB says so.
-    Optional<XmlElement> status() {
+    public Optional<XmlElement> status() {
         return imports.reversed().stream().flatMap(each -> each.imported().status().stream()).findFirst();
     }
 

@@ -45,13 +45,17 @@ public final class DiffReport {
     /// An object, and its old and new values below it.
     public static List<String> lines(ObjectChange change) {
         return Stream.concat(Stream.of(change.kind().sign() + " " + change.title()),
-                change.values().stream().map(value -> "    " + told(change, value))).toList();
+                change.values().stream().flatMap(value -> lines(change, value)).map("    "::concat)).toList();
     }
 
-    private static String told(ObjectChange change, ValueChange whole) {
-        ValueChange value = whole.abridged();
+    /// Returns one line for a value, or one for each changed item of a list.
+    static Stream<String> lines(ObjectChange change, ValueChange value) {
+        return (value.items().isEmpty() ? List.of(value) : value.items()).stream().map(each -> told(change, each));
+    }
+
+    private static String told(ObjectChange change, ValueChange value) {
         String sign = value.before().isEmpty() ? "+" : value.after().isEmpty() ? "-" : "~";
-        String text = value.name() + ": "
+        String text = value.isBareOperation() ? value.key().scope().strip() : value.name() + ": "
                 + value.before().flatMap(old -> value.after().map(now -> old + " -> " + now)).or(value::after).or(value::before).orElse("");
         return change.kind() == Kind.CHANGED ? sign + " " + text : text;
     }
@@ -70,6 +74,7 @@ public final class DiffReport {
             list(json, "consequences", comparison.consequences(), this::consequence);
             OutcomeJson.texts(json, "cutShort", comparison.cutShort());
             list(json, "unsafe", comparison.hazards(), DiffReport::hazard);
+            OutcomeJson.texts(json, "steps", comparison.manualSteps());
             json.writeEndObject();
         });
         return text.toString(StandardCharsets.UTF_8);

@@ -9,19 +9,19 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.diff.ChangePattern;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
+import org.quorate.diff.MetadataChanges;
 import org.quorate.diff.ResourceMove;
 import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.SettingProcedure;
-import org.quorate.export.change.ValueChange;
-import org.quorate.export.change.ValueKey;
+import org.quorate.export.pcs.StepList;
 import org.quorate.finding.Severity;
+import org.quorate.model.Primitive;
 import org.quorate.rules.SurvivalCaveat;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
@@ -29,10 +29,10 @@ import org.quorate.text.Names;
 
 /// Prints a comparison for people: the verdict, then everything to review before the change is applied.
 ///
-/// `--verbose` adds the improvements, similar entries, long lists of causes, and the settings of removed objects.
+/// `--verbose` adds the improvements, similar entries, long lists of causes, the settings of removed objects, the starts of fence
+/// devices, the new tasks, and the commands of standard procedures.
 record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> causes, TextOutput out) {
 
-    private static final int NAMED = 3;
     /// A longer list of causes may not have been narrowed down.
     private static final int MOST_CAUSES = 20;
 
@@ -52,19 +52,30 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         actions();
         List<ObjectChange> applied = comparison.appliedChanges();
         changes("Changes", applied);
-        manualSteps();
+        List<StepList.Entry> steps = out.isVerbose()
+                ? comparison.manualSteps().stream().map(text -> new StepList.Entry(text, false)).toList() : comparison.steps().outline();
+        manualSteps(steps);
         Set<ObjectKey> changed = applied.stream().map(ObjectChange::key).collect(Collectors.toSet());
         changes("Differences that the change script leaves alone",
                 comparison.changes().stream().filter(change -> !changed.contains(change.key())).toList());
         heading("Kept by the change script, unless you use --clear-operator-settings", comparison.keptSettings());
         comparison.keptSettings().forEach(setting -> out.unwrapped("  ", Style.PLAIN, setting.line(), ""));
-        changes("Design only (no effect on the cluster)", comparison.paperwork());
+        changes("Design only (no effect on the cluster)",
+                out.isVerbose() || steps.isEmpty() ? comparison.paperwork() : MetadataChanges.withoutNewTasks(comparison.paperwork()));
         List<Consequence> gains = consequences(Consequence::isGain);
-        List<Consequence> shown = gains.stream().filter(gain -> out.isVerbose() || gain.isOfGoals()).toList();
+        // If the cluster is the same, the improved goals are the whole answer.
+        List<Consequence> shown = gains.stream().filter(gain -> out.isVerbose() || (gain.isOfGoals() && comparison.isSame())).toList();
         consequences("Better after the change", shown);
+        List<String> details = new ArrayList<>();
         if (shown.size() < gains.size()) {
+            details.add(Count.of(gains.size() - shown.size(), "improvement"));
+        }
+        if (steps.stream().anyMatch(StepList.Entry::isProcedure)) {
+            details.add("every step with its commands");
+        }
+        if (!details.isEmpty()) {
             out.paragraph();
-            out.line(Style.DIM, Count.of(gains.size() - shown.size(), "improvement") + " not shown. Use --verbose for details.");
+            out.line(Style.DIM, "Use --verbose to list %s.".formatted(String.join(", and ", details)));
         }
     }
 
@@ -128,7 +139,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         return comparison.hazards().stream().anyMatch(Hazard::isStop) ? "The whole cluster must be stopped."
                 : interrupted > 0 ? Count.of(interrupted, "resource is", "resources are") + " interrupted."
                 : addsErrors() ? "The new errors may stop services."
-                : comparison.needsHardwareOutage() ? "The work on the hardware can interrupt services."
+                : comparison.steps().needsHardwareOutage() ? "The work on the hardware can interrupt services."
                 : "Applying the change interrupts no service.";
     }
 
@@ -175,23 +186,28 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
         List<String> titles = causes.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList();
         if (!titles.isEmpty()) {
-            out.field("    Cause:  ", (titles.size() > MOST_CAUSES ? "some or all of " : "")
-                    + Names.listed(titles, out.isVerbose() ? titles.size() : NAMED));
+            out.field("    Cause:  ", titles.size() <= MOST_CAUSES ? Names.listed(titles)
+                    : "some or all of " + (out.isVerbose() ? Names.listed(titles) : Count.of(titles.size(), "change")));
         }
     }
 
-    /// Steps are not wrapped, so that their commands can be copied.
-    private void manualSteps() {
-        List<String> steps = comparison.manualSteps();
+    /// Steps with commands are not wrapped, so that the commands can be copied.
+    private void manualSteps(List<StepList.Entry> steps) {
         heading("Steps", steps);
         for (int i = 0; i < steps.size(); i++) {
-            out.unwrapped("  " + (i + 1) + ". ", Style.PLAIN, steps.get(i), "");
+            String number = "  " + (i + 1) + ". ";
+            if (steps.get(i).isProcedure()) {
+                out.field(number, steps.get(i).text());
+            } else {
+                out.unwrapped(number, Style.PLAIN, steps.get(i).text(), "");
+            }
         }
     }
 
     private void actions() {
         TextTable table = new TextTable("ACTION", "RESOURCE", "NODES");
-        for (List<ResourceMove> similar : out.folded(comparison.moves(), move -> List.of(move.kind(), move.why().isPresent()))) {
+        List<ResourceMove> moves = comparison.moves().stream().filter(move -> out.isVerbose() || !startsFenceDevice(move)).toList();
+        for (List<ResourceMove> similar : out.folded(moves, move -> List.of(move.kind(), move.why().isPresent()))) {
             ResourceMove move = similar.getFirst();
             table.row(move.kind().word(), move.resource(),
                     (out.isVerbose() ? move.allPlaces() : move.places()) + move.why().map(" (because of %s)"::formatted).orElse(""));
@@ -201,21 +217,14 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         table.print(out);
     }
 
-    /// Values are not wrapped, so that they can be copied.
-    private void changes(String title, List<ObjectChange> changes) {
-        heading(title, changes);
-        for (List<ObjectChange> similar : out.folded(changes, ChangePattern::of)) {
-            ObjectChange change = similar.getFirst();
-            // The title of properties, defaults and a node's entry does not say what is removed.
-            boolean isTitleEnough = change.kind() == Kind.REMOVED && change.element().isPresent() && !out.isVerbose()
-                    && change.values().stream().noneMatch(DiffText::marksRemoteEntry);
-            DiffReport.lines(change).stream().limit(isTitleEnough ? 1 : Long.MAX_VALUE)
-                    .forEach(line -> out.unwrapped("  ", Style.PLAIN, line, ""));
-            Folds.others(similar, "change", ObjectChange::title).ifPresent(others -> out.field("    and ", others));
-        }
+    /// A fence device fences wherever it runs.
+    private boolean startsFenceDevice(ResourceMove move) {
+        return move.kind() == ResourceMove.Kind.START
+                && comparison.after().topology().named(Primitive.class, move.resource()).filter(Primitive::isFenceDevice).isPresent();
     }
 
-    private static boolean marksRemoteEntry(ValueChange value) {
-        return value.key().equals(ValueKey.of("type")) && value.before().filter("remote"::equals).isPresent();
+    private void changes(String title, List<ObjectChange> changes) {
+        heading(title, changes);
+        new ChangeList(out).print(changes);
     }
 }

@@ -173,7 +173,7 @@ public final class ConfigurationValues {
         String every = seconds(Optional.ofNullable(values.remove("interval")).orElse("0"));
         String role = Optional.ofNullable(values.remove("role")).orElse("");
         String name = Optional.ofNullable(values.remove("name")).orElse("");
-        values.putIfAbsent("timeout", "not set");
+        values.putIfAbsent("timeout", ValueChange.NO_TIMEOUT);
         values.replaceAll((_, value) -> seconds(value));
         String action = Stream.of(name, role).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
         if (every.equals("0s")) {

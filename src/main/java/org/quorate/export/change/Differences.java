@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.NodeIds;
 import org.quorate.cib.XmlElement;
@@ -18,6 +20,7 @@ import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
 import org.quorate.export.change.ObjectKey.Type;
 import org.quorate.export.corosync.CorosyncExporter;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -30,6 +33,8 @@ import org.quorate.model.Topology;
 /// the cluster by kind and name.
 public final class Differences {
     private static final Map<ValueKey, String> EMPTY_REMOTE_ENTRY = Map.of(ValueKey.of("type"), "remote");
+    private static final Map<String, Pattern> NODE_SEPARATORS =
+            Map.of(FenceTargets.HOST_LIST, Pattern.compile("[,;\\s]"), FenceTargets.HOST_MAP, Pattern.compile("(?<!\\\\)[;\\s]"));
 
     private final List<ObjectChange> found = new ArrayList<>();
 
@@ -40,10 +45,18 @@ public final class Differences {
     ///
     /// @param values by which it is compared
     /// @param said   the same as they are told
-    private record Thing(String title, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said) {
+    /// @param items  those of a value that is a list; empty for any other value
+    private record Thing(String title, Optional<ElementId> element, Map<ValueKey, String> values, Map<ValueKey, String> said,
+            Function<ValueKey, List<String>> items) {
 
         Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values) {
-            this(key.title(), element, values, values);
+            this(key.title(), element, values, values, value -> nodeItems(value, values));
+        }
+
+        private static List<String> nodeItems(ValueKey key, Map<ValueKey, String> values) {
+            return Optional.ofNullable(NODE_SEPARATORS.get(key.option()))
+                    .map(separator -> separator.splitAsStream(values.getOrDefault(key, "")).filter(item -> !item.isEmpty()).toList())
+                    .orElse(List.of());
         }
 
         ObjectChange changed(ObjectKey key, Part part, Kind kind, List<ValueChange> changes) {
@@ -104,7 +117,8 @@ public final class Differences {
             if (now == null && old != null) {
                 found.add(old.changed(key, part, Kind.REMOVED, values));
             } else if (now != null && (old == null || !values.isEmpty())) {
-                found.add(now.changed(key, part, old == null ? Kind.ADDED : Kind.CHANGED, values));
+                found.add(old == null ? now.changed(key, part, Kind.ADDED, values) : now.changed(key, part, Kind.CHANGED, values.stream()
+                        .map(value -> value.ofList(old.items().apply(value.key()), now.items().apply(value.key()))).toList()));
             }
         }
     }
@@ -118,7 +132,8 @@ public final class Differences {
         topology.all(PhysicalElement.class).forEach(element -> things.put(Type.HARDWARE.key(element.id().value()),
                 new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()),
                         ValueKey.byKey(ElementEntries.of(element)),
-                        ValueKey.byKey(ElementEntries.named(element, topology)))));
+                        ValueKey.byKey(ElementEntries.named(element, topology)),
+                        value -> ElementEntries.namedItems(element, topology).getOrDefault(value.label(), List.of()))));
         return things;
     }
 

@@ -16,6 +16,11 @@ public record ObjectChange(Part part, Kind kind, ObjectKey key, String title, Op
         values = List.copyOf(values);
     }
 
+    /// Whether a value is the name of a new or removed object.
+    public boolean isInTitle(ValueChange value) {
+        return kind != Kind.CHANGED && value.key().equals(ValueKey.of("name"));
+    }
+
     /// Where something is configured.
     public enum Part {
         /// sites, racks, power, cables, machines: hands change them

@@ -1,8 +1,10 @@
 package org.quorate.export.change;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
@@ -11,9 +13,15 @@ import org.quorate.cib.SecretPlaceholder;
 ///
 /// @param before empty: it is new
 /// @param after  empty: it is gone
-public record ValueChange(ValueKey key, Optional<String> before, Optional<String> after) {
+/// @param items  of a list: its items that are new, changed or gone; otherwise empty
+public record ValueChange(ValueKey key, Optional<String> before, Optional<String> after, List<ValueChange> items) {
 
-    private static final int LONGEST_LIST = 300;
+    /// Stands for the timeout of an operation that has none, so that every operation has a value.
+    static final String NO_TIMEOUT = "not set";
+
+    public ValueChange(ValueKey key, Optional<String> before, Optional<String> after) {
+        this(key, before, after, List.of());
+    }
 
     public String name() {
         return key.label();
@@ -26,29 +34,38 @@ public record ValueChange(ValueKey key, Optional<String> before, Optional<String
                 .filter(value -> !value.before.equals(value.after)).toList();
     }
 
-    /// The same for people: a long list omits the items at its start and end that have not changed.
+    /// The same for a value that is a list. If only the order differs, there are no [#items].
+    public ValueChange ofList(List<String> old, List<String> now) {
+        List<String> removed = new ArrayList<>(old);
+        List<String> added = new ArrayList<>();
+        for (String item : now) {
+            if (!removed.remove(item)) {
+                added.add(item);
+            }
+        }
+        if (removed.size() == 1 && added.size() == 1) {
+            return new ValueChange(key, before, after,
+                    List.of(new ValueChange(key, Optional.of(removed.getFirst()), Optional.of(added.getFirst()))));
+        }
+        return new ValueChange(key, before, after,
+                Stream.concat(removed.stream().map(item -> new ValueChange(key, Optional.of(item), Optional.empty())),
+                        added.stream().map(item -> new ValueChange(key, Optional.empty(), Optional.of(item)))).toList());
+    }
+
+    /// The same for a table with two columns: an ellipsis stands for the items that have not changed.
     public ValueChange abridged() {
-        if (before.isEmpty() || after.isEmpty() || before.get().length() <= LONGEST_LIST) {
-            return this;
-        }
-        List<String> old = List.of(before.get().split(", ", -1));
-        List<String> now = List.of(after.get().split(", ", -1));
-        int start = equalItems(old, now);
-        int end = equalItems(old.subList(start, old.size()).reversed(), now.subList(start, now.size()).reversed());
-        return new ValueChange(key, Optional.of(middle(old, start, end)), Optional.of(middle(now, start, end)));
+        return items.isEmpty() ? this : new ValueChange(key, abridged(ValueChange::before), abridged(ValueChange::after));
     }
 
-    /// Counts the equal items at the start, but leaves one in each list.
-    private static int equalItems(List<String> old, List<String> now) {
-        int count = 0;
-        while (count < Math.min(old.size(), now.size()) - 1 && old.get(count).equals(now.get(count))) {
-            count++;
-        }
-        return count;
+    private Optional<String> abridged(Function<ValueChange, Optional<String>> side) {
+        List<String> changed = items.stream().flatMap(item -> side.apply(item).stream()).toList();
+        return side.apply(this).map(whole -> changed.isEmpty() ? "..."
+                : whole.length() <= String.join(", ", changed).length() ? whole : "..., " + String.join(", ", changed));
     }
 
-    private static String middle(List<String> items, int start, int end) {
-        return (start > 0 ? "..., " : "") + String.join(", ", items.subList(start, items.size() - end)) + (end > 0 ? ", ..." : "");
+    /// Whether the value only says that an operation is new or gone.
+    public boolean isBareOperation() {
+        return key.option().equals("timeout") && Stream.concat(before.stream(), after.stream()).allMatch(NO_TIMEOUT::equals);
     }
 
     /// The same without a password that somebody could read.
@@ -57,6 +74,9 @@ public record ValueChange(ValueKey key, Optional<String> before, Optional<String
         String parameter = part == ObjectChange.Part.CIB ? key.option() : key.scope() + key.option();
         Optional<String> old = before.map(value -> masked(parameter, value, isOfAlert));
         Optional<String> now = after.map(value -> masked(parameter, value, isOfAlert));
+        if (old.equals(before) && now.equals(after) && !old.equals(now)) {
+            return this;
+        }
         return new ValueChange(key, old, old.equals(now) ? now.map(text -> text.replace("(secret)", "(new secret)")) : now);
     }
 

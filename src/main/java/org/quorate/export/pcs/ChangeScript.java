@@ -65,6 +65,7 @@ public final class ChangeScript {
     private final List<String> paused;
     private final ExportOptions options;
     private final ManualSteps manualSteps;
+    private final StepList steps;
     private final PcsVersion version;
     private final PcsPlan whole;
     /// in words, with its present name
@@ -114,6 +115,8 @@ public final class ChangeScript {
                 : Optional.of(new JoinText(first, entries(old, now, joining.keySet()), corosync, spelling));
         RemoteNodeSteps remotes = remoteNodeSteps(before, deployed, options.target());
         manualSteps = new ManualSteps(before, deployed, status, corosync, () -> !parts.isEmpty(), remotes.all());
+        steps = StepList.of(before.info(), deployed, variant -> variant.info().equals(deployed.info()) ? manualSteps
+                : new ManualSteps(before, variant, status, corosync, () -> !parts.isEmpty(), remotes.all()));
         withheld = withheld(withoutKept, remotes);
         paused = remotes.pausedResources();
     }
@@ -162,10 +165,9 @@ public final class ChangeScript {
         return procedure(before, after, changes, status).manual();
     }
 
-    /// Returns the numbered steps of the header; none if the script does everything.
-    public static List<String> steps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
-        List<ChangeStep> steps = procedure(before, after, changes, status).all();
-        return steps.stream().anyMatch(step -> step.manual().isPresent()) ? steps.stream().map(ChangeStep::text).toList() : List.of();
+    /// Returns the numbered steps of the header.
+    public static StepList steps(Design before, Design after, List<ObjectChange> changes, Optional<Observed> status) {
+        return StepList.of(before.info(), after, variant -> procedure(before, variant, changes, status));
     }
 
     /// The commands for the CIB take longest, and only changes of other elements, such as node entries, can lack them.
@@ -266,7 +268,8 @@ public final class ChangeScript {
     private void head() {
         ChangeHeader header = new ChangeHeader(text, corosync, secrets.names());
         header.writeTitle(after.info(), "Changes the %s with pcs %s.".formatted(cluster, version.number()), options, unknownImpact);
-        header.writeSteps(manualSteps.all());
+        header.writeSteps(steps.all());
+        text.list("The new tasks of the design. Where a step covers a task, follow the step:", steps.countedTasks());
         header.writeSettings(ended, kept);
         text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));
         text.paragraph(stages.description());

@@ -43,7 +43,7 @@ class ClusterStopTest {
     }
 
     private static String steps(Design before, Design after) {
-        return String.join("\n", ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty()));
+        return String.join("\n", ChangeScript.steps(before, after, Differences.between(before, after), Optional.empty()).texts());
     }
 
     private static List<String> risks(Design before, Design after) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
+import org.quorate.app.files.Found;
 import org.quorate.app.files.Opened;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.KnownFacts;
@@ -12,6 +13,7 @@ import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.BundledFonts;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.RemovedNodes;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Checker;
@@ -33,7 +35,8 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
     ///
     /// @param clearsSettings whether the script ends the settings that operators have made in a cluster's files
     static Compared of(Opened earlier, Opened later, Checker checker, boolean clearsSettings, KnownFacts known) {
-        Design before = earlier.design();
+        Design before = earlier.found().flatMap(Found::status).filter(_ -> later.found().isEmpty())
+                .map(status -> RemovedNodes.withEntriesFrom(status, earlier.design())).orElse(earlier.design());
         Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
         Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
         Comparison comparison = earlier.found().isPresent() && !clearsSettings

@@ -17,7 +17,6 @@ import org.quorate.diff.Survival;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
-import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -243,7 +242,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
     private List<Line> changed(List<ObjectChange> changes) {
         List<Line> lines = new ArrayList<>();
         for (ObjectChange change : changes.stream().sorted(Comparator.comparingInt(this::fencingRank)).toList()) {
-            List<ValueChange> values = change.values().stream().filter(value -> !isName(change, value))
+            List<ValueChange> values = change.values().stream().filter(value -> !change.isInTitle(value))
                     .limit(change.kind() == Kind.CHANGED ? Long.MAX_VALUE : 1).toList();
             lines.add(new Line.Changed("", change, values.stream().findFirst(), true, Optional.empty()));
             values.stream().skip(1).forEach(value -> lines.add(new Line.Changed("", change, Optional.of(value), false, Optional.empty())));
@@ -259,10 +258,5 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
             case FencingLevel _ -> 2;
             case null, default -> 0;
         };
-    }
-
-    /// the title says it already
-    private static boolean isName(ObjectChange change, ValueChange value) {
-        return change.kind() != Kind.CHANGED && value.key().equals(ValueKey.of("name"));
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.app.mode.compare;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 
@@ -12,8 +13,17 @@ final class ValueWords {
     private ValueWords() {
     }
 
-    static String of(ObjectChange change, ValueChange whole) {
-        ValueChange value = whole.abridged();
+    /// Of a list, each changed item has a line.
+    static String of(ObjectChange change, ValueChange value) {
+        return value.items().isEmpty() ? whole(change, value)
+                : value.items().stream().map(item -> item(change, item)).collect(Collectors.joining("\n"));
+    }
+
+    private static String item(ObjectChange change, ValueChange item) {
+        return item.after().isEmpty() ? "− " + item.before().orElseThrow() : (item.before().isEmpty() ? "+ " : "") + whole(change, item);
+    }
+
+    private static String whole(ObjectChange change, ValueChange value) {
         Optional<String> old = value.before().map(text -> words(change.part(), text));
         Optional<String> now = value.after().map(text -> words(change.part(), text));
         // they differ in nothing but what the words leave out

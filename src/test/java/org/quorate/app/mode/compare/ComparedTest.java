@@ -3,15 +3,18 @@ package org.quorate.app.mode.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.RuntimeCases;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.app.files.FileReading;
 import org.quorate.app.files.Opened;
+import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
@@ -45,6 +48,18 @@ class ComparedTest {
         assertThat(compared.comparison().keptSettings()).hasSize(4);
         assertThat(ComparedScript.of(compared.comparison()).written().text()).doesNotContain("birch standby=\n",
                 "new constraint remove cli-ban");
+    }
+
+    @Test
+    void aRemoteNodeThatIsOnlyInTheStatusIsRemoved(@TempDir Path folder) throws IOException, UnusableFileException {
+        Path cib = Files.writeString(folder.resolve("cib.xml"), RuntimeCases.text("paf-running.xml").replace("</status>",
+                "<node_state id=\"gone\" uname=\"gone\" remote_node=\"true\" in_ccm=\"false\"/></status>"));
+        Design design = opened("paf-copied.yaml").design();
+        Opened clean = Opened.fresh(design.withTopology(RuntimeValues.initial(design.topology())), List.of());
+
+        Compared compared = Compared.of(FileReading.read(List.of(cib)), clean, new Checker(Rules.standard()));
+
+        assertThat(compared.comparison().changes()).map(ObjectChange::title).containsExactly("node gone");
     }
 
     @Test

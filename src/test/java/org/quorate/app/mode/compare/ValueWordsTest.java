@@ -27,6 +27,16 @@ class ValueWordsTest {
     }
 
     @Test
+    void aListShowsOnlyItsChangedItems() {
+        ValueChange luns = new ValueChange(ValueKey.of("luns"), Optional.of("a, b"), Optional.of("a, c, d"))
+                .ofList(List.of("a", "b"), List.of("a", "c", "d"));
+        ObjectChange array = new ObjectChange(Part.MACHINE_ROOM, ObjectChange.Kind.CHANGED, ObjectKey.Type.HARDWARE.key("san"), "san",
+                Optional.empty(), List.of(luns));
+
+        assertThat(ValueWords.of(array, luns)).isEqualTo("− b\n+ c\n+ d");
+    }
+
+    @Test
     void noDifferenceIsLostInTheWords() {
         assertThat(words(Part.CIB, "a,b", "a, b")).isEqualTo("a,b → a, b");
         assertThat(words(Part.DESIGN, "{to: do}", "1,5")).isEqualTo("{to: do} → 1,5");

@@ -1,0 +1,96 @@
+package org.quorate.export.pcs;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.quorate.model.Design;
+import org.quorate.model.Info;
+import org.quorate.model.OutsideTask;
+import org.quorate.model.OutsideTask.When;
+import org.quorate.model.RiskTasks;
+import org.quorate.text.Count;
+
+/// Lists the numbered steps of a change, and says each piece of work once.
+///
+/// A new task of the design can describe the same work as a derived step, but in other words and without the safe procedure. So if a
+/// change has derived steps, one step counts the new tasks. Risks, and tasks between stages, remain steps of their own.
+public final class StepList {
+
+    public static final StepList NONE = new StepList(List.of(), List.of());
+
+    private final List<ChangeStep> steps;
+    private final List<OutsideTask> countedTasks;
+
+    private StepList(List<ChangeStep> steps, List<OutsideTask> countedTasks) {
+        this.steps = steps;
+        this.countedTasks = countedTasks;
+    }
+
+    /// @param stepsTo returns the steps that lead to a variant of the later design
+    static StepList of(Info before, Design after, Function<Design, ManualSteps> stepsTo) {
+        List<OutsideTask> counted = after.info().tasks().stream()
+                .filter(task -> !before.listedTasks().contains(task) && task.when() != When.BETWEEN && !RiskTasks.isRisk(task)).toList();
+        List<OutsideTask> tasks = new ArrayList<>(after.info().tasks());
+        tasks.removeAll(counted);
+        if (counted.isEmpty() || stepsTo.apply(after.withInfo(before)).manual().isEmpty()) {
+            return new StepList(stepsTo.apply(after).all(), List.of());
+        }
+        for (When when : List.of(When.BEFORE, When.AFTER)) {
+            long count = counted.stream().filter(task -> task.when() == when).count();
+            if (count > 0) {
+                String text = "Read %s in the design's outside list. Do the work that no step %s covers."
+                        .formatted(Count.of(count, "new task"), when == When.BEFORE ? "below" : "above");
+                tasks.add(new OutsideTask(text, when, List.of()));
+            }
+        }
+        return new StepList(stepsTo.apply(after.withInfo(after.info().withTasks(tasks))).all(), counted);
+    }
+
+    List<ChangeStep> all() {
+        return steps;
+    }
+
+    /// Returns the new tasks that a step counts instead of listing them.
+    List<String> countedTasks() {
+        return countedTasks.stream().map(OutsideTask::text).toList();
+    }
+
+    /// Whether work in the machine room takes equipment down.
+    public boolean needsHardwareOutage() {
+        return steps.stream().flatMap(step -> step.manual().flatMap(ManualStep::hardware).stream())
+                .anyMatch(ManualStep.Hardware::causesOutage);
+    }
+
+    /// Returns every step with its commands; none if the script does everything.
+    public List<String> texts() {
+        return steps.stream().anyMatch(step -> step.manual().isPresent()) ? steps.stream().map(ChangeStep::text).toList() : List.of();
+    }
+
+    /// @param isProcedure whether the entry stands for several steps, whose commands it omits
+    public record Entry(String text, boolean isProcedure) {}
+
+    /// The same with one entry for a standard procedure. If other work interrupts the procedure, its later steps stay in their places.
+    /// A mere stop of the cluster is no standard procedure: its steps are the change itself.
+    public List<Entry> outline() {
+        List<String> texts = texts();
+        List<Entry> entries = new ArrayList<>();
+        Set<Procedure> named = new HashSet<>();
+        int next = 0;
+        while (next < texts.size()) {
+            Optional<Procedure> procedure = procedureOf(steps.get(next)).filter(each -> each.kind() != Procedure.Kind.CLUSTER_STOP)
+                    .filter(named::add);
+            List<ManualStep> run = steps.stream().skip(next).takeWhile(step -> procedure.isPresent() && procedureOf(step).equals(procedure))
+                    .flatMap(step -> step.manual().stream()).toList();
+            entries.add(run.size() > 1 ? new Entry(new WorkItem(run).summary(), true) : new Entry(texts.get(next), false));
+            next += Math.max(1, run.size());
+        }
+        return entries;
+    }
+
+    private static Optional<Procedure> procedureOf(ChangeStep step) {
+        return step.manual().flatMap(ManualStep::procedure);
+    }
+}

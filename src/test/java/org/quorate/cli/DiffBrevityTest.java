@@ -1,0 +1,76 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `diff` prints what changed, and each step once.
+class DiffBrevityTest {
+
+    private static final String OLD = "src/test/resources/cases/brevity/mail-order.yaml";
+    private static final String ADVISED = "src/test/resources/cases/brevity/mail-order-advised.yaml";
+    private static final String UNSAFE_MOVE = "Move pcmk1 to esx3. Create";
+
+    @TempDir
+    private Path folder;
+
+    private String afterEdit(String... oldAndNew) throws IOException {
+        String text = Files.readString(Path.of(ADVISED));
+        for (int i = 0; i < oldAndNew.length; i += 2) {
+            assertThat(text).contains(oldAndNew[i]);
+            text = text.replace(oldAndNew[i], oldAndNew[i + 1]);
+        }
+        return Answer.to("diff", ADVISED, Files.writeString(folder.resolve("new.yaml"), text).toString()).out();
+    }
+
+    @Test
+    void theFirstThirtyLinesNameEveryChangeAndRisk() {
+        List<String> lines = Answer.to("diff", OLD, ADVISED).out().lines().toList();
+        String all = String.join(" ", lines).replaceAll(" +", " ");
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(40);
+        assertThat(String.join(" ", lines.subList(0, 30)).replaceAll(" +", " ")).contains("The cluster must be stopped",
+                "san1 + luns: sbd device", "ora1 and ora2 + ports: network lan through sw2", "esx1 -> esx3", "+ resource fence-sbd",
+                "+ fencing levels of pcmk1 to pcmk3 level 1 devices: vmfence; level 2 devices: fence-sbd");
+        assertThat(all).containsOnlyOnce("Move pcmk1").containsOnlyOnce("Set up SBD")
+                .contains("pcs cluster stop pcmk1", "overwritten", "12 new tasks").doesNotContain("vmfs-lun", "not set", UNSAFE_MOVE);
+    }
+
+    @Test
+    void verboseJsonAndTheScriptKeepEverything() throws IOException {
+        String[] details = {"pcs stonith sbd device setup", "pcs stonith sbd enable", "pcs cluster stop --all", "Buy 2 network ports"};
+        String json = Answer.to("diff", OLD, ADVISED, "--format", "json").out();
+        String script = Answer.to("diff", OLD, ADVISED, "--format", "pcs", "--allow-unsafe").out();
+
+        assertThat(Answer.to("diff", OLD, ADVISED, "--verbose").out()).contains(details).containsOnlyOnce(UNSAFE_MOVE);
+        assertThat(json).contains(details).contains("vmfs-lun device /dev/mapper/vmfs, orders-lun", "not set");
+        assertThat(new ObjectMapper().readTree(json).path("steps").toString()).doesNotContain(UNSAFE_MOVE);
+        assertThat(script).contains(details);
+        assertThat(script.lines().filter(line -> line.matches("# +\\d+\\. Move pcmk1.*"))).singleElement().asString()
+                .contains("pcs cluster stop pcmk1");
+    }
+
+    @Test
+    void oneNewTaskIsOneLine() throws IOException {
+        assertThat(afterEdit("  outside:\n", "  outside:\n    - Label the cables, too.\n"))
+                .endsWith("  ~ description  + outside: Label the cables, too.\n").doesNotContain("Buy");
+    }
+
+    @Test
+    void aTaskIsAStepIfNoOtherStepCanRepeatIt() throws IOException {
+        assertThat(afterEdit("  outside:\n", "  outside:\n    - Warn the users.\n", "interval: 60s}]", "interval: 90s}]"))
+                .contains("1. Warn the users.").containsOnlyOnce("Warn the users.");
+    }
+
+    @Test
+    void aSavedRiskIsNeverOnlyCounted() throws IOException {
+        assertThat(afterEdit("  outside:\n", "  outside:\n    - 'Risk: One array.'\n    - Move it.\n", "host: esx3", "host: esx1"))
+                .contains("Risk: One array.", "1 new task").doesNotContain("Move it.");
+    }
+}
