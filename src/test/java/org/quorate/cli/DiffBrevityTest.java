@@ -63,6 +63,11 @@ class DiffBrevityTest {
     }
 
     @Test
+    void oneTargetLessIsOneLine() throws IOException {
+        assertThat(afterEdit("\"pcmk1,pcmk2,pcmk3\"", "\"pcmk1,pcmk3\"")).contains("  ~ resource fence-sbd  - pcmk_host_list: pcmk2\n");
+    }
+
+    @Test
     void aTaskIsAStepIfNoOtherStepCanRepeatIt() throws IOException {
         assertThat(afterEdit("  outside:\n", "  outside:\n    - Warn the users.\n", "interval: 60s}]", "interval: 90s}]"))
                 .contains("1. Warn the users.").containsOnlyOnce("Warn the users.");

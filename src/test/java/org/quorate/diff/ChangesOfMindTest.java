@@ -67,7 +67,7 @@ class ChangesOfMindTest {
 
     @ParameterizedTest
     @CsvSource({"remote1, MEMBER, node remote1, resource remote1", "node3, REMOTE, node node3, resource node3",
-        "guest1, REMOTE, resource guest1, resource vm-guest1"})
+            "guest1, REMOTE, resource guest1, resource vm-guest1"})
     void aCauseHasBothHalvesOfANewRole(String name, MachineRole role, String one, String other) throws Exception {
         Design before = design("samples/three-node-remotes-guests.yaml");
         List<Machine> machines = List.of(before.topology().named(Machine.class, name).orElseThrow());

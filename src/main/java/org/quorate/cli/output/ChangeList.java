@@ -51,10 +51,12 @@ record ChangeList(TextOutput out) {
         for (ObjectChange level : levels) {
             String number = level.key().name().split(" ", 2)[0];
             level.values().forEach(
-                    value -> values.add(new ValueChange(ValueKey.of("level " + number + " " + value.name()), value.before(), value.after())));
+                    value -> values.add(new ValueChange(ValueKey.of("level " + number + " " + value.name()), value.before(), value
+                            .after())));
         }
         return levels.size() == 1 ? first
-                : new ObjectChange(first.part(), first.kind(), first.key(), "fencing levels " + targetOfNewLevel(first), first.element(), values);
+                : new ObjectChange(first.part(), first.kind(), first.key(), "fencing levels " + targetOfNewLevel(first), first.element(),
+                        values);
     }
 
     private void printEntry(List<ObjectChange> entry, int column) {

@@ -33,8 +33,8 @@ import org.quorate.model.Topology;
 /// the cluster by kind and name.
 public final class Differences {
     private static final Map<ValueKey, String> EMPTY_REMOTE_ENTRY = Map.of(ValueKey.of("type"), "remote");
-    private static final Map<String, Pattern> NODE_SEPARATORS =
-            Map.of(FenceTargets.HOST_LIST, Pattern.compile("[,;\\s]"), FenceTargets.HOST_MAP, Pattern.compile("(?<!\\\\)[;\\s]"));
+    private static final Map<String, Pattern> NAME_SEPARATORS = Map.of("members", Pattern.compile(" "),
+            FenceTargets.HOST_LIST, Pattern.compile("[,;\\s]"), FenceTargets.HOST_MAP, Pattern.compile("(?<!\\\\)[;\\s]"));
 
     private final List<ObjectChange> found = new ArrayList<>();
 
@@ -50,13 +50,14 @@ public final class Differences {
             Function<ValueKey, List<String>> items) {
 
         Thing(ObjectKey key, Optional<ElementId> element, Map<ValueKey, String> values) {
-            this(key.title(), element, values, values, value -> nodeItems(value, values));
+            this(key.title(), element, values, values, value -> nameItems(key.type(), value, values));
         }
 
-        private static List<String> nodeItems(ValueKey key, Map<ValueKey, String> values) {
-            return Optional.ofNullable(NODE_SEPARATORS.get(key.option()))
-                    .map(separator -> separator.splitAsStream(values.getOrDefault(key, "")).filter(item -> !item.isEmpty()).toList())
-                    .orElse(List.of());
+        /// The members of a group stay whole, because their order is the order in which they start.
+        private static List<String> nameItems(Type type, ValueKey key, Map<ValueKey, String> values) {
+            Pattern separator = type == Type.GROUP ? null : NAME_SEPARATORS.get(key.option());
+            return separator == null ? List.of()
+                    : separator.splitAsStream(values.getOrDefault(key, "")).filter(item -> !item.isEmpty()).toList();
         }
 
         ObjectChange changed(ObjectKey key, Part part, Kind kind, List<ValueChange> changes) {

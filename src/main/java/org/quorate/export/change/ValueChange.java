@@ -43,13 +43,14 @@ public record ValueChange(ValueKey key, Optional<String> before, Optional<String
                 added.add(item);
             }
         }
-        if (removed.size() == 1 && added.size() == 1) {
-            return new ValueChange(key, before, after,
-                    List.of(new ValueChange(key, Optional.of(removed.getFirst()), Optional.of(added.getFirst()))));
+        List<ValueChange> changed = new ArrayList<>();
+        if (removed.size() == added.size()) {
+            removed.forEach(item -> changed.add(new ValueChange(key, Optional.of(item), Optional.of(added.removeFirst()))));
+        } else {
+            removed.forEach(item -> changed.add(new ValueChange(key, Optional.of(item), Optional.empty())));
+            added.forEach(item -> changed.add(new ValueChange(key, Optional.empty(), Optional.of(item))));
         }
-        return new ValueChange(key, before, after,
-                Stream.concat(removed.stream().map(item -> new ValueChange(key, Optional.of(item), Optional.empty())),
-                        added.stream().map(item -> new ValueChange(key, Optional.empty(), Optional.of(item)))).toList());
+        return new ValueChange(key, before, after, List.copyOf(changed));
     }
 
     /// The same for a table with two columns: an ellipsis stands for the items that have not changed.
