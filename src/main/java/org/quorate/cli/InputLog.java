@@ -41,7 +41,7 @@ final class InputLog {
             List<String> lines = warnings.stream().map(Message::line).filter(line -> line > 0).sorted().distinct().map(String::valueOf)
                     .toList();
             String where = lines.isEmpty() ? "" : " (%s %s)".formatted(Count.form(lines.size(), "line", "lines"), Ranges.all(lines));
-            return Optional.of(Count.of(warnings.size(), "more input warning") + where);
+            return Optional.of(Count.of(warnings.size(), "more message") + " about the input" + where);
         }
         return notices.isEmpty() ? Optional.empty() : Optional.of(Count.of(notices.size(), "input notice"));
     }

@@ -12,6 +12,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Names;
+import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -61,7 +62,7 @@ public record SimilarFindings(List<Finding> findings) {
         Optional<String> option = finding.target().option();
         Optional<String> operation = finding.target().value().filter(_ -> option.equals(Optional.of(FindingTarget.OPERATION)));
         return finding.subjects().stream().findFirst().filter(_ -> finding.counterexample().isEmpty()).flatMap(elements::find)
-                .map(Names::kind)
+                .map(object -> object instanceof Primitive resource && resource.isRemoteConnection() ? "node" : Names.kind(object))
                 .map(kind -> new Fault(finding.rule(), finding.severity(), finding.caseId(), option, operation, finding.traits(), kind));
     }
 
@@ -78,7 +79,7 @@ public record SimilarFindings(List<Finding> findings) {
         findings.forEach(finding -> common.retainAll(new HashSet<>(finding.subjects())));
         List<String> names = findings.stream().skip(1).map(finding -> distinguishing(finding, common))
                 .map(id -> elements.find(id).map(Element::name).orElse(id.value())).distinct().toList();
-        return Optional.of(Count.of(findings.size() - 1, "similar finding") + " for " + Ranges.of(names));
+        return Optional.of(Count.of(findings.size() - 1, "similar finding") + " for " + Ranges.all(names));
     }
 
     private static ElementId distinguishing(Finding finding, Set<ElementId> common) {

@@ -3,9 +3,9 @@ package org.quorate.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
-import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Elements;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -68,11 +68,12 @@ final class FindingSections {
     private List<Object> others(FindingEntry entry) {
         List<Object> parts = new ArrayList<>();
         entry.commonCause().ifPresent(cause -> parts.add(cause + ". "));
-        for (SimilarFindings group : entry.folded(elements)) {
-            if (!group.first().equals(entry.finding())) {
-                parts.addAll(List.of(Html.of("br"), "Related: " + group.first().message() + " "));
+        for (FindingEntry.Part part : entry.parts(elements, review.rules())) {
+            if (!part.finding().equals(entry.finding())) {
+                parts.addAll(List.of(Html.of("br"), "Related: " + part.finding().message() + " "));
+                part.reasons().forEach(reason -> parts.add(reason + " "));
             }
-            group.others(elements).ifPresent(others -> parts.add("Also " + others + ". "));
+            part.similar().others(elements).ifPresent(others -> parts.add("Also " + others + ". "));
         }
         return parts;
     }
@@ -82,7 +83,7 @@ final class FindingSections {
     }
 
     private List<Object> fix(FindingEntry entry) {
-        List<Object> parts = new ArrayList<>(List.of(Wording.remedy(entry.finding(), review.rules())));
+        List<Object> parts = new ArrayList<>(List.of(remedies(entry)));
         if (!entry.hasOneFix()) {
             int others = entry.causes().size() - 1;
             parts.add(Html.of("small", Count.of(others, "more finding here needs its own fix.",
@@ -92,6 +93,11 @@ final class FindingSections {
             parts.add(Html.of("div", Html.of("b", "Fix last: "), "this fix makes the cluster act on its configuration."));
         }
         return parts;
+    }
+
+    private String remedies(FindingEntry entry) {
+        return entry.parts(elements, review.rules()).stream().filter(FindingEntry.Part::hasNewFix)
+                .map(part -> Wording.remedy(part.finding(), review.rules())).collect(Collectors.joining(" "));
     }
 
     /// Whether the entry's fix is dangerous while the other findings are open.
@@ -105,7 +111,7 @@ final class FindingSections {
         for (FindingEntry entry : review.notes()) {
             Finding finding = entry.finding();
             lines.add(Html.of("li", finding.message() + " ", finding.because().stream().map(sentence -> sentence + " ").toList(),
-                    Html.of("small", "Fix: " + Wording.remedy(finding, review.rules()) + " ", others(entry), rules(entry))));
+                    Html.of("small", "Fix: " + remedies(entry) + " ", others(entry), rules(entry))));
         }
         passwords().ifPresent(text -> lines.add(Html.of("li", text)));
         boolean isInfo = review.notes().stream().allMatch(entry -> entry.severity() == Severity.INFO);

@@ -131,7 +131,7 @@ final class FrontPage {
         }
         String summary = goals.headline() + (hasBasisLater() ? ", so nothing is promised. " : ". ") + found;
         if (review.hasFailureNow()) {
-            return withPromises(Sign.ERROR, "Not ready: the cluster must recover first", summary);
+            return withPromises(Sign.ERROR, "Not ready: the cluster must recover first", hasBasisLater() ? found : summary);
         }
         if (!review.unmanaged().isEmpty()) {
             String unmanaged = Count.of(review.unmanaged().size(), "service is", "services are");
@@ -154,13 +154,13 @@ final class FrontPage {
 
     private Html withPromises(Sign sign, String headline, String summary) {
         if (hasBasisLater()) {
-            return verdict(sign, headline, "%s %s See %s.".formatted(summary.strip(), counts(), BASIS));
+            return verdict(sign, headline, "%s %s See %s.".formatted(summary.strip(), counts(), BASIS).strip());
         }
         Promises promises = new Promises(review);
         if (review.goals().cells().isEmpty()) {
             return verdict(sign, headline, summary, NO_SERVICES, counts() + " " + assumed());
         }
-        List<Object> promised = List.of(Html.of("b", "Promised: "), promises.promised());
+        List<Object> promised = promises.promised();
         String risks = promises.notPromised();
         Object notPromised = risks.isEmpty() ? "" : List.of(Html.of("b", "Not promised: "), risks);
         Html small = Html.of("small", counts() + " " + assumed());
@@ -180,9 +180,9 @@ final class FrontPage {
             return List.of();
         }
         Promises promises = new Promises(review);
-        Stream<String> paragraphs = review.goals().cells().isEmpty() ? Stream.of(NO_SERVICES, assumed())
-                : Stream.of("Promised: " + promises.promised(), promises.notPromised(), promises.slowest(), assumed());
-        return List.of(Html.of("h2", BASIS), Html.of("div", paragraphs.filter(text -> !text.isEmpty()).map(text -> Html.of("p", text))
+        Stream<Object> paragraphs = review.goals().cells().isEmpty() ? Stream.of(NO_SERVICES, assumed())
+                : Stream.of(promises.promised(), promises.notPromised(), promises.slowest(), assumed());
+        return List.of(Html.of("h2", BASIS), Html.of("div", paragraphs.filter(text -> !"".equals(text)).map(text -> Html.of("p", text))
                 .toList()));
     }
 

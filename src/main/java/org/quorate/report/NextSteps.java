@@ -38,7 +38,7 @@ final class NextSteps {
     Sections sections() {
         List<String> recovery = review.found().map(this::recovery).orElse(List.of());
         List<Html> steps = steps(recovery).stream().<Html>map(step -> Html.of("li", step)).toList();
-        int shown = review.isForOwner() ? Math.max(1, recovery.size()) : steps.size();
+        int shown = review.isForOwner() ? 1 : steps.size();
         List<Html> rest = steps.subList(shown, steps.size());
         Html pointer = Html.of("p", "Continue under %s.".formatted(FURTHER)).styled("small");
         List<Html> first = List.of(Html.of("h2", "Next steps"), Html.of("div", Html.of("ol", steps.subList(0, shown)),

@@ -37,13 +37,15 @@ record Promises(Review review) {
     private static final int MOST_REPLAYS = 6;
     private static final int MOST_SENTENCES = 4;
 
-    String promised() {
+    List<Object> promised() {
         List<GoalCell> kept = cells(cell -> cell.is(GoalVerdict.MET));
-        if (kept.isEmpty()) {
-            return review.goals().required().isEmpty() ? "Nothing. Add goals to specify what each service must survive."
-                    : review.hasOpenGoals() ? "Nothing yet." : "Nothing. Each goal depends on an accepted risk.";
+        if (!kept.isEmpty()) {
+            return List.of(Html.of("b", "Promised: "), recoveries(kept));
         }
-        return recoveries(kept);
+        return List.of(review.goals().required().isEmpty()
+                ? "The report promises a recovery only for goals. Add goals to specify what each service must survive."
+                : review.hasOpenGoals() ? "The report cannot promise a recovery yet."
+                : "The report promises no recovery, because each goal depends on an accepted risk.");
     }
 
     /// Returns what holds only if the open conditions do; empty if no verdict is conditional.

@@ -119,7 +119,7 @@ public record Review(
                 StartState.of(facts).isImported() ? facts : facts.withoutStatus(),
                 found,
                 checked,
-                FindingEntry.of(checked.causes(), facts.withoutStatus()),
+                FindingEntry.of(checked.causes(), facts.withoutStatus(), checker.rules()),
                 whatIf,
                 fresh,
                 Sweep.of(fresh.facts(), fresh, false).run(1, (_, _) -> {}, () -> false),

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -20,15 +19,15 @@ import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.DisabledResources;
+import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.sweep.Assurance;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
-import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// Names the three worst risks for page 1: the findings that can cause an outage or a loss of data, in the order of `check`, and
-/// then the widest outages. A long recovery leaves room only for the worst one.
+/// then the widest outages.
 final class WorstRisks {
 
     private static final int SHOWN = 3;
@@ -39,28 +38,26 @@ final class WorstRisks {
     }
 
     static List<Html> of(Review review, FailureResults results, ExternalRisks external) {
-        boolean isRecoveryLong = review.found().filter(found -> RecoverySteps.of(found).size() > SHOWN).isPresent();
-        int shown = isRecoveryLong ? 1 : SHOWN;
         List<Html> risks = new ArrayList<>();
         if (!review.isRefused() && !review.unmanaged().isEmpty()) {
             risks.add(Html.of("li", Sign.WARNING.html(), Html.of("b", Services.unrecovered(review.unmanaged()))));
         }
         List<FindingEntry> entries = review.entries().stream()
                 .filter(entry -> entry.findings().stream().anyMatch(finding -> isRisk(review, finding))).toList();
-        Groups.of(entries, WorstRisks::kind).stream().limit(shown - risks.size()).forEach(alike -> risks.add(finding(review, alike)));
+        entries.stream().limit(SHOWN - risks.size()).forEach(entry -> risks.add(finding(review, entry)));
 
         FailureWords words = new FailureWords(review, results);
         List<FailureResult> outages = results.all().stream().filter(each -> !each.isTolerated())
                 .filter(each -> results.category(each) != FailureResults.Category.MISSED).sorted(FailureResult.BY_IMPACT.reversed())
                 .toList();
         List<Finding> listed = entries.stream().flatMap(entry -> entry.findings().stream()).toList();
-        List<FailureResult> further = risks.size() == shown ? List.of()
+        List<FailureResult> further = risks.size() == SHOWN ? List.of()
                 : outages.stream().filter(outage -> !isExplained(review, outage, listed)).toList();
-        for (List<FailureResult> group : words.folded(further).stream().limit(shown - risks.size()).toList()) {
+        for (List<FailureResult> group : words.folded(further).stream().limit(SHOWN - risks.size()).toList()) {
             boolean isAccepted = group.stream().allMatch(each -> results.category(each) == FailureResults.Category.ACCEPTED);
             risks.add(Html.of("li", outage(words, group), isAccepted ? " This risk is accepted." : ""));
         }
-        external.all().stream().limit(shown - risks.size())
+        external.all().stream().limit(SHOWN - risks.size())
                 .forEach(risk -> risks.add(Html.of("li", Html.of("b", risk.what() + ": "), risk.stops() + ".")));
 
         Html heading = Html.of("h2", "Worst risks");
@@ -144,21 +141,17 @@ final class WorstRisks {
                 group.size() == 1 ? "" : " Failures of this kind: %s.".formatted(words.named(group)));
     }
 
-    /// The same mistake in three objects is one risk. Each missed goal has its own cause.
-    private static Object kind(FindingEntry entry) {
-        Finding finding = entry.finding();
-        return finding.counterexample().isPresent() ? finding.id() : List.of(finding.rule(), finding.caseId(), entry.severity());
-    }
-
-    private static Html finding(Review review, List<FindingEntry> alike) {
-        FindingEntry entry = alike.getFirst();
+    private static Html finding(Review review, FindingEntry entry) {
         Finding finding = entry.findings().stream().filter(each -> each.severity() == Severity.ERROR || !isDormant(review.facts(), each))
                 .findFirst().orElse(entry.finding());
         List<String> sentences = new ArrayList<>();
         entry.commonCause().ifPresent(cause -> sentences.add(cause + "."));
         sentences.add(finding.message());
-        finding.because().stream().limit(1).forEach(sentences::add);
-        int more = alike.stream().mapToInt(each -> each.findings().size()).sum() - 1;
+        // A long status leaves room only for the name of a risk. The table of fixes explains it.
+        if (review.found().flatMap(FoundState::of).filter(state -> state.entries().size() > SHOWN).isEmpty()) {
+            finding.because().stream().limit(1).forEach(sentences::add);
+        }
+        int more = entry.findings().size() - 1;
         if (more > 0 && entry.commonCause().isEmpty()) {
             sentences.add("(And %s.)".formatted(Count.of(more, "related finding")));
         }

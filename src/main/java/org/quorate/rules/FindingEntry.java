@@ -1,68 +1,72 @@
 package org.quorate.rules;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.SimilarFindings;
 import org.quorate.finding.Trait;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
-import org.quorate.model.LocationConstraint;
+import org.quorate.model.FailureKind;
+import org.quorate.model.PhysicalElement;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
-/// Represents one entry in a list of findings for people. It merges causes that need separate fixes, but only one decision.
+/// Represents one entry in a list of findings for people. It merges causes that need separate fixes, but only one explanation.
 ///
 /// @param causes      at least one; the entry shows the finding and the fix of the first
 /// @param commonCause a sentence without a full stop, if the findings have a cause that none of them states in full
 public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
 
-    /// Identifies what several findings say about the placement of one resource.
-    private sealed interface Topic {}
+    /// Represents one finding of an entry, with the similar ones that are only counted.
+    ///
+    /// @param follows   whether it only follows from the cause of the entry
+    /// @param reasons   those that no earlier part has given
+    /// @param hasNewFix whether no earlier part has the same fix
+    public record Part(SimilarFindings similar, boolean follows, List<String> reasons, boolean hasNewFix) {
 
-    private record ConstraintsOf(String rule, Optional<String> caseId, LocationConstraint.Subject resource) implements Topic {}
-
-    private record OnePlace(ElementId resource) implements Topic {}
+        public Finding finding() {
+            return similar.first();
+        }
+    }
 
     public FindingEntry {
         causes = List.copyOf(causes);
     }
 
-    /// Puts each cause into exactly one entry. The worst entry comes first: by severity, with general advice last, then by harm.
+    /// Puts each cause into exactly one entry. The worst entry comes first: by severity, with minor entries last, then by harm.
     ///
     /// @param causes the result of [Cause#of], or a part of it in the same order
-    public static List<FindingEntry> of(List<Cause> causes, Facts facts) {
+    public static List<FindingEntry> of(List<Cause> causes, Facts facts, Rules rules) {
         List<Cause> rest = new ArrayList<>(causes);
         List<FindingEntry> entries = new ArrayList<>();
         takeAbsentNodes(rest, facts).ifPresent(entries::add);
 
-        Elements elements = facts.topology().elements();
-        Map<Topic, List<Cause>> byTopic = new LinkedHashMap<>();
-        for (List<Cause> similar : SimilarFindings.group(rest, Cause::finding, elements)) {
-            Optional<Topic> topic = similar.size() > 1 ? Optional.empty() : topic(similar.getFirst().finding(), elements);
-            if (topic.isPresent()) {
-                byTopic.computeIfAbsent(topic.get(), _ -> new ArrayList<>()).addAll(similar);
-            } else {
-                entries.add(new FindingEntry(similar, Optional.empty()));
-            }
+        List<List<Cause>> byResource = Groups.of(rest, FindingEntry::pinnedResourceOrSelf);
+        List<Finding> all = rest.stream().map(Cause::finding).toList();
+        for (List<List<Cause>> alike : Groups.of(byResource, same -> kind(origin(same.getFirst().finding(), all, facts, rules)))) {
+            Comparator<Cause> originsFirst = Comparator.comparing(cause -> cause.finding().has(Trait.ADVISED));
+            entries.add(new FindingEntry(alike.stream().flatMap(List::stream).sorted(originsFirst).toList(), Optional.empty()));
         }
-        byTopic.values().forEach(same -> entries.add(new FindingEntry(same, Optional.empty())));
 
         IdentityHashMap<Cause, Integer> ranks = new IdentityHashMap<>();
         causes.forEach(cause -> ranks.put(cause, ranks.size()));
-        entries.sort(Comparator.comparingInt(entry -> entry.causes.stream().mapToInt(ranks::get).min().orElseThrow()));
+        entries.sort(Comparator.comparing(FindingEntry::severity).thenComparing(FindingEntry::isMinor)
+                .thenComparingInt(entry -> entry.causes.stream().mapToInt(ranks::get).min().orElseThrow()));
         return List.copyOf(entries);
-    }
-
-    public static FindingEntry of(Cause cause) {
-        return new FindingEntry(List.of(cause), Optional.empty());
     }
 
     private static Optional<FindingEntry> takeAbsentNodes(List<Cause> causes, Facts facts) {
@@ -89,12 +93,29 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
         return Optional.of(new FindingEntry(taken, Optional.of(absent.description() + ", which causes " + Count.of(count, "finding"))));
     }
 
-    private static Optional<Topic> topic(Finding finding, Elements elements) {
-        if (finding.has(Trait.ONE_PLACE)) {
-            return finding.subjects().stream().findFirst().map(OnePlace::new);
+    private static Object pinnedResourceOrSelf(Cause cause) {
+        Finding finding = cause.finding();
+        return finding.has(Trait.ONE_PLACE) && !finding.subjects().isEmpty() ? finding.subjects().getFirst() : new Object();
+    }
+
+    /// Findings of one kind share their explanation. Each missed goal has its own cause.
+    private static Object kind(Finding finding) {
+        return finding.counterexample().isPresent() ? finding.id()
+                : List.of(finding.rule(), finding.caseId(), finding.severity(), finding.has(Trait.NO_GOAL));
+    }
+
+    /// Returns the finding that says of each node in an outage why it cannot be fenced after such a failure, or else the given finding.
+    private static Finding origin(Finding finding, List<Finding> all, Facts facts, Rules rules) {
+        if (!finding.has(Trait.ADVISED) || !finding.has(Trait.FENCING_METHOD)) {
+            return finding;
         }
-        return finding.subjects().stream().findFirst().flatMap(elements::find).filter(LocationConstraint.class::isInstance)
-                .map(location -> new ConstraintsOf(finding.rule(), finding.caseId(), ((LocationConstraint) location).subject()));
+        Optional<FailureKind> failure = FailureList.of(facts).kind(finding.subjects().getFirst());
+        List<Finding> origins = all.stream().filter(other -> other.severity() == finding.severity() && failure.isPresent()
+                && rules.check(other.rule()).orElse(null) instanceof OutageRule rule && rule.failureKind().equals(failure)).toList();
+        Set<ElementId> explained = origins.stream().flatMap(other -> other.subjects().stream()).collect(Collectors.toSet());
+        boolean isExplained = finding.subjects().stream().filter(id -> facts.topology().find(id, PhysicalElement.class).isEmpty())
+                .allMatch(explained::contains);
+        return isExplained && !origins.isEmpty() ? origins.getFirst() : finding;
     }
 
     /// Returns the finding whose fix the entry shows.
@@ -105,6 +126,41 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
     /// Returns all its findings, [#finding] first.
     public List<Finding> findings() {
         return causes.stream().flatMap(Cause::findings).toList();
+    }
+
+    /// Returns all its findings with what each adds to the earlier ones. The first part starts with [#finding].
+    public List<Part> parts(Elements elements, Rules rules) {
+        Set<String> given = new HashSet<>();
+        List<Part> parts = new ArrayList<>();
+        for (SimilarFindings similar : folded(elements)) {
+            Finding first = similar.first();
+            if (!kind(first).equals(kind(finding())) || causes.stream().map(Cause::finding).noneMatch(first::equals)) {
+                // What is worse than its cause keeps its impact. The message of a missed goal has that already.
+                boolean isWorse = first.severity().compareTo(finding().severity()) < 0 && first.counterexample().isEmpty();
+                parts.add(new Part(similar, true, isWorse ? first.because() : List.of(), false));
+                continue;
+            }
+            String name = first.subjects().stream().findFirst().flatMap(elements::find).map(Element::name).orElse("");
+            String fix = first.fixes().isEmpty() ? rules.page(first.rule()).map(page -> page.fix(first)).orElse("")
+                    : first.fixes().stream().map(Fix::label).collect(Collectors.joining());
+            List<String> reasons = first.because().stream().filter(reason -> addIfNew(reason, name, given)).toList();
+            parts.add(new Part(similar, false, reasons, addIfNew(fix, name, given)));
+        }
+        return parts;
+    }
+
+    /// A sentence is not new if only the name of its object differs.
+    private static boolean addIfNew(String sentence, String name, Set<String> given) {
+        List<String> forms = List.of(sentence, sentence.replaceAll("(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-])", ""));
+        boolean isNew = Collections.disjoint(given, forms);
+        given.addAll(forms);
+        return isNew;
+    }
+
+    /// Whether its findings are general advice, or concern only failures that no goal covers. A fix that `fix` applies unasked is not.
+    public boolean isMinor() {
+        return findings().stream().allMatch(each -> (each.has(Trait.GENERAL_ADVICE) || each.has(Trait.NO_GOAL))
+                && each.severity() != Severity.ERROR && each.fixes().stream().allMatch(Fix::choice));
     }
 
     /// Returns all its findings, with similar ones folded. The first group starts with [#finding].

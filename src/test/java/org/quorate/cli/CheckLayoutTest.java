@@ -27,7 +27,7 @@ class CheckLayoutTest {
         assertThat(lines.getFirst()).isEqualTo("Check failed: 11 errors, 2 warnings");
         assertThat(lines.get(2)).startsWith(REVIEW + "/cib.xml:7: error QUO-22: ");
         assertThat(lines).anyMatch(line -> line.startsWith(REVIEW + "/cib.xml: warning QUO-19: "))
-                .contains("  Related to the next finding:");
+                .anyMatch(line -> line.contains("warning FEN-23") && line.endsWith(" (same cause)"));
         assertThat(lines.getLast()).isEqualTo("11 errors, 2 warnings. Apply 7 automatic fixes: quorate fix " + REVIEW + " -o shop.yaml");
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
         assertThat(check("check", HEALTHY)).containsExactly(
@@ -97,7 +97,7 @@ class CheckLayoutTest {
         Answer brief = Answer.shown(Display.PLAIN, input, "check", "-", "--partly");
         assertThat(brief.out().lines().findFirst()).contains("Check incomplete: 0 errors, 0 warnings");
         assertThat((brief.out() + brief.err()).lines().skip(1).filter(line -> !line.isEmpty())).hasSize(3);
-        assertThat(brief.out()).contains("1 more input warning (line 4)");
+        assertThat(brief.out()).contains("1 more message about the input (line 4)");
         Answer verbose = Answer.shown(Display.PLAIN, input, "check", "-", "--partly", "--verbose");
         assertThat(verbose.out() + verbose.err()).contains("./one", "./two", "comment", "ocf:shop:app");
     }

@@ -69,7 +69,7 @@ class CheckReportsTest {
         Answer json = Answer.to("check", "samples/review-me", "--format", "json");
 
         assertThat(Answer.to("check", "samples/review-me").out())
-                .contains("  Fix: %s.\n  Related to the next 2 findings:\nsamples/review-me/cib.xml:14: error FEN-03: "
+                .contains("  Fix: %s.\nsamples/review-me/cib.xml:14: error FEN-03: "
                         .formatted(json.field("FEN-09", "fix")));
     }
 

@@ -39,7 +39,8 @@ class GoalCausesCommandTest {
     void failuresAreStillSimulatedAfterAMoveThatFences() throws IOException {
         Path design = changed("move-fences", "(?s)  constraints:.*", "goals: [{services: [till], survive: [host], within: 1}]\n");
 
-        assertThat(check(design)).contains("after a move: elk2 and elk3.").doesNotContain("Quorum is lost");
+        assertThat(Answer.to("check", design.toString(), "--verbose").out()).contains("after a move: elk2 and elk3.")
+                .doesNotContain("Quorum is lost");
     }
 
     @Test

@@ -152,7 +152,7 @@ class PlacesTest {
 
         assertThat(out.lines().filter(line -> line.contains(": error ") || line.contains(": warning ")).findFirst().orElseThrow())
                 .contains("NOD-07", "nod3", "node3");
-        assertThat(out.substring(out.indexOf("Related to the next"))).contains("FEN-03", "NET-02");
+        assertThat(String.join("\n", out.lines().filter(line -> line.endsWith("(same cause)")).toList())).contains("FEN-03", "NET-02");
     }
 
     private static JsonNode result(JsonNode results) {

@@ -42,7 +42,7 @@ class ClusterReviewTest {
     void whatIsWrongNowComesFirstAndTheSignaturesLast() {
         assertThat(OF_LOST_NODE).containsSubsequence("As found: ", "remote1 is unclean and cannot be fenced", "app is blocked",
                 "node2 is unclean and waits for fencing", "2 of 3 votes", "Not ready", "##Worst risks", "##Next steps",
-                "Power off node2 and remote1 manually", "##Diagram", "##Cluster", "##Signatures");
+                "##Diagram", "##Cluster", "##Further steps", "Power off node2 and remote1 manually", "##Signatures");
         assertThat(OF_LOST_NODE.substring(OF_LOST_NODE.lastIndexOf("##"))).startsWith("##Signatures");
     }
 

@@ -64,7 +64,7 @@ class ConditionsOnPageOneTest {
     void anAcceptedFindingPromisesNothing() throws Exception {
         String report = report(source("overcommitted"));
 
-        assertThat(section(report, "[only]Ready for")).contains("Promised: Nothing.", "because of an accepted risk, after host failures");
+        assertThat(section(report, "[only]Ready for")).contains("promises no recovery", "because of an accepted risk, after host failures");
         assertThat(section(report, "Which service")).doesNotContainPattern("\\[ok]\\d");
         assertThat(section(report, "Tolerated failures")).contains("Not promised, because a risk is accepted.");
     }

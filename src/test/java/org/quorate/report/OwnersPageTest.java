@@ -38,7 +38,7 @@ class OwnersPageTest {
     void pageOneIsShortAndLaterPagesKeepTheRest(String name) {
         String report = report(CASES + name);
 
-        assertThat(pageOne(report).split(" ", -1).length).isLessThanOrEqualTo(260);
+        assertThat(pageOne(report).split(" ", -1).length).isLessThanOrEqualTo(250);
         assertThat(report.substring(report.indexOf("##Diagram"))).contains("##Further steps", "corosync.conf is missing",
                 "##Which service survives what");
     }
@@ -53,9 +53,11 @@ class OwnersPageTest {
 
     @Test
     void theGentlestRecoveryIsTheFirstStep() {
-        assertThat(section(report(CASES + "recovery/banned-connection.xml"), "Next steps"))
-                .containsSubsequence("Run 'pcs resource clear edge'", "Simulated result", "Last resort",
-                        "Power off cedar and edge");
+        String report = report(CASES + "recovery/banned-connection.xml");
+
+        assertThat(section(report, "Next steps")).containsSubsequence("Run 'pcs resource clear edge'", "Simulated result", "Further steps")
+                .doesNotContain("Last resort");
+        assertThat(section(report, "Further steps")).containsSubsequence("Last resort", "Power off cedar and edge");
     }
 
     @Test

@@ -92,7 +92,7 @@ class SignOffTest {
     void withoutGoalsEachOutageIsADecision() throws Exception {
         String report = text(withGoals("san-one-switch", ""));
 
-        assertThat(report).contains("Ready for acceptance tests after the next steps", "Promised: Nothing.");
+        assertThat(report).contains("Ready for acceptance tests after the next steps", "The report promises");
         assertThat(section(report, "Required decisions")).contains("sw-san", "No goal covers this failure.");
     }
 
@@ -111,7 +111,7 @@ class SignOffTest {
     @Test
     void anUnknownVerdictIsNotReady() throws Exception {
         assertThat(text(withGoals("base", "goals: [{survive: [rack]}]\n")))
-                .contains("Not ready: the verdict is unknown", "The design has no racks.", "Promised: Nothing yet.")
+                .contains("Not ready: the verdict is unknown", "The design has no racks.", "cannot promise a recovery yet")
                 .doesNotContain("Ready for");
     }
 

@@ -22,7 +22,8 @@ class FindingEntryTest {
     private static List<FindingEntry> entries(Design design, String rules) {
         Facts facts = Facts.of(design.topology());
         List<Finding> findings = CHECKER.check(design, facts, id -> id.matches(rules)).findings();
-        List<FindingEntry> entries = FindingEntry.of(findings.stream().map(each -> new Cause(each, List.of())).toList(), facts);
+        List<FindingEntry> entries =
+                FindingEntry.of(findings.stream().map(each -> new Cause(each, List.of())).toList(), facts, CHECKER.rules());
         assertThat(entries).flatMap(FindingEntry::findings).containsExactlyInAnyOrderElementsOf(findings);
         return entries;
     }
@@ -63,12 +64,12 @@ class FindingEntryTest {
     }
 
     @Test
-    void leftOverBansOfOneResourceAreOneEntry() {
+    void leftOverBansAreOneEntry() {
         Design design = Designs.cluster().nodes(4).resource("web", "ocf:heartbeat:Dummy").resource("db", "ocf:heartbeat:Dummy")
                 .with(ban("web", "node1")).with(ban("db", "node1"))
                 .with(ban("web", "node2")).design();
 
-        assertThat(entries(design, "OPS-03")).map(entry -> entry.findings().size()).containsExactly(2, 1);
+        assertThat(entries(design, "OPS-03")).map(entry -> entry.findings().size()).containsExactly(3);
     }
 
     @Test

@@ -157,7 +157,7 @@ class TwoRoomsFindingsTest {
     @Test
     void eachCauseIsOneGroup() throws IOException {
         Design design = read("r-with-map");
-        assertThat(FindingEntry.of(Cause.of(CHECKER, design, CHECKER.check(design)), Facts.of(design.topology())))
+        assertThat(FindingEntry.of(Cause.of(CHECKER, design, CHECKER.check(design)), Facts.of(design.topology()), CHECKER.rules()))
                 .map(FindingEntry::finding)
                 .filteredOn(each -> each.severity() != Severity.INFO)
                 .extracting(Finding::rule).containsExactlyInAnyOrder("FEN-24", "DOM-02", "FEN-56", "RES-67");

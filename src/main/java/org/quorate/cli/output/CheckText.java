@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.OutsideTask;
 import org.quorate.rules.Cause;
@@ -114,7 +115,7 @@ public final class CheckText {
         return GoalSummary.headline(design.goals());
     }
 
-    /// @param fixCommand applies the automatic fixes of the only design
+    /// @param fixCommand runs `fix` on the only design
     public void printFindings(Optional<String> fixCommand) {
         for (Checked design : designs) {
             out.paragraph();
@@ -221,12 +222,16 @@ public final class CheckText {
                 .filter(finding -> !finding.fixes().isEmpty() && !finding.fixes().getFirst().choice()).count();
         OptionalInt tried = design.assessment().check().triedFixes();
         long automatic = tried.isPresent() && offered > 0 ? tried.getAsInt() : offered;
-        if (automatic == 0 || fixCommand.isEmpty()) {
-            out.line(counts);
-        } else {
+        boolean missesGoal = design.goals().verdict().equals(Optional.of(GoalVerdict.NOT_MET));
+        boolean hasAdvice = design.result().findings().stream().anyMatch(each -> each.has(Trait.ADVISED) && !each.has(Trait.NO_GOAL));
+        if (fixCommand.isPresent() && (missesGoal || (automatic == 0 && hasAdvice))) {
+            out.unwrapped(counts + " See the plan of what to buy and change: ", Style.BOLD, fixCommand.get() + " --ask", "");
+        } else if (fixCommand.isPresent() && automatic > 0) {
             String bound = tried.isPresent() ? "" : "up to ";
             out.unwrapped("%s Apply %s%s: ".formatted(counts, bound, Count.of(automatic, "automatic fix", "automatic fixes")), Style.BOLD,
                     fixCommand.get(), "");
+        } else {
+            out.line(counts);
         }
     }
 

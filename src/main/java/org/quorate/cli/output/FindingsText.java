@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
@@ -11,7 +9,6 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.finding.SimilarFindings;
-import org.quorate.finding.Trait;
 import org.quorate.model.Settings;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
@@ -23,6 +20,7 @@ import org.quorate.text.Sentence;
 final class FindingsText {
 
     private static final String INDENT = "  ";
+    private static final String SAME_CAUSE = " (same cause)";
     /// `fix --ask` and `--verbose` list all of them.
     private static final int MOST_CHOICES = 4;
 
@@ -35,9 +33,18 @@ final class FindingsText {
     }
 
     void print() {
-        List<FindingEntry> entries = out.isVerbose() ? design.causes().stream().map(FindingEntry::of).toList()
-                : FindingEntry.of(design.causes(), design.facts());
-        entries.forEach(this::printEntry);
+        if (out.isVerbose()) {
+            design.causes().forEach(this::printInFull);
+        } else {
+            boolean isAfterMinor = false;
+            for (FindingEntry entry : FindingEntry.of(design.causes(), design.facts(), design.rules())) {
+                if (!isAfterMinor || !entry.isMinor()) {
+                    out.paragraph();
+                }
+                printEntry(entry);
+                isAfterMinor = entry.isMinor();
+            }
+        }
         for (ToolVerdict verdict : design.verdicts()) {
             out.paragraph();
             heading(design.name(), verdict.severity(), verdict.tool(), verdict.message());
@@ -52,52 +59,31 @@ final class FindingsText {
                 : SimilarFindings.group(items, finding, design.design().topology().elements());
     }
 
-    /// Prints the first cause of an entry in full.
-    private void printEntry(FindingEntry entry) {
-        Cause cause = entry.causes().getFirst();
-        if (!out.isVerbose() && entry.findings().stream().allMatch(FindingsText::isGeneralAdvice)) {
-            out.paragraph();
-            entry.findings().forEach(advice -> print(advice, false));
-            return;
-        }
-        // a typing error is the mistake, however mild its own finding is
-        Finding worst = cause.finding().meant().isPresent() ? cause.finding()
-                : cause.findings().filter(each -> each.counterexample().isEmpty()).min(Comparator.comparing(Finding::severity))
-                        .orElse(cause.finding());
-        List<List<Finding>> related = new ArrayList<>();
-        if (out.isVerbose()) {
-            entry.findings().forEach(each -> related.add(List.of(each)));
-        } else {
-            entry.folded(design.design().topology().elements()).forEach(similar -> related.add(similar.findings()));
-        }
-        List<Finding> corrected = related.removeFirst();
+    private void printInFull(Cause cause) {
         out.paragraph();
-        if (!worst.equals(cause.finding())) {
-            List<Finding> effects = related.stream().filter(similar -> similar.contains(worst)).findFirst().orElseThrow();
-            related.remove(effects);
-            print(worst, true);
-            printOthers(effects);
-            out.field(INDENT, "Caused by the next finding:");
-        }
-        print(cause.finding(), true);
-        entry.commonCause().ifPresent(common -> out.field(INDENT, common + "."));
+        print(cause.finding(), "", cause.finding().because());
         printFix(cause.finding());
         printReplay(cause.finding());
-        printOthers(corrected);
-        if (!related.isEmpty()) {
-            out.field(INDENT, "Related to the next " + (related.size() == 1 ? "finding:" : related.size() + " findings:"));
-        }
-        for (List<Finding> similar : related) {
-            // the reasons of a missed goal name its other services and failures
-            print(similar.getFirst(), out.isVerbose() || similar.getFirst().counterexample().isPresent());
-            printReplay(similar.getFirst());
-            printOthers(similar);
+        for (Finding consequence : cause.consequences()) {
+            print(consequence, SAME_CAUSE, consequence.because());
+            printReplay(consequence);
         }
     }
 
-    /// A fix that `fix` applies unasked is always shown.
-    private static boolean isGeneralAdvice(Finding finding) {
-        return finding.has(Trait.GENERAL_ADVICE) && finding.severity() != Severity.ERROR && finding.fixes().stream().allMatch(Fix::choice);
+    private void printEntry(FindingEntry entry) {
+        boolean isMinor = entry.isMinor();
+        for (FindingEntry.Part part : entry.parts(design.design().topology().elements(), design.rules())) {
+            Finding finding = part.finding();
+            print(finding, part.follows() ? SAME_CAUSE : "", isMinor ? List.of() : part.reasons());
+            if (finding.equals(entry.finding())) {
+                entry.commonCause().ifPresent(common -> out.field(INDENT, common + "."));
+            }
+            if (part.hasNewFix() && !isMinor) {
+                printFix(finding);
+                printReplay(finding);
+            }
+            printOthers(part.similar().findings());
+        }
     }
 
     private void printReplay(Finding finding) {
@@ -110,12 +96,10 @@ final class FindingsText {
                 .ifPresent(others -> out.field(INDENT, others + ". Use --verbose to list them."));
     }
 
-    private void print(Finding finding, boolean withReasons) {
+    private void print(Finding finding, String remark, List<String> reasons) {
         heading(design.places().of(finding).map(Location::toString).orElse(design.name()), finding.severity(), finding.rule(),
-                finding.message());
-        if (withReasons) {
-            finding.because().forEach(reason -> out.field(INDENT, reason));
-        }
+                Sentence.withoutStop(finding.message()) + remark);
+        reasons.forEach(reason -> out.field(INDENT, reason));
     }
 
     /// Starts with the location, as compilers do, so that editors and CI servers link to it.

@@ -60,15 +60,18 @@ final class Goal01ServicesMeetGoals extends BuiltInRule implements GoalRule {
         return misses;
     }
 
+    /// The message has the whole impact, because a list shows nothing else below the finding that reports the cause.
     private static Problem problem(GoalCause cause) {
-        List<String> because = new ArrayList<>(List.of(cause.chain().summary()));
+        List<String> impact = new ArrayList<>(List.of(cause.title() + "."));
+        cause.otherServices().ifPresent(impact::add);
         if (cause.example().trial().effect().mayLoseData() && cause.chain().root().kind() != CauseChain.Kind.DATA_LOSS) {
-            because.add("Committed data may be lost.");
+            impact.add("Committed data may be lost.");
         }
+        List<String> because = new ArrayList<>(List.of(cause.chain().summary()));
         because.addAll(cause.example().trial().effect().comeback().manualSteps());
-        because.addAll(cause.others());
+        because.addAll(cause.otherFailures());
         List<ElementId> subjects = cause.services().stream().map(service -> service.resource().id()).toList();
-        Problem problem = new Problem(cause.title() + ".", subjects, because, List.of(), Optional.empty());
+        Problem problem = new Problem(String.join(" ", impact), subjects, because, List.of(), Optional.empty());
         return cause.example().requirement().entry().map(entry -> problem.atRequirement(FindingTarget.GOAL, entry.toString()))
                 .orElseGet(() -> problem.as(Severity.WARNING).atRequirement(FindingTarget.INTENTION, intention(cause)));
     }

@@ -54,17 +54,21 @@ record ReportedCause(Facts facts, GoalCause cause) {
         Coverage coverage = rule.coverage(facts);
         boolean isDown = !Collections.disjoint(finding.subjects(), down);
         boolean isNodeLoss = cause.misses().stream().anyMatch(miss -> miss.kind() == FailureKind.NODES);
+        boolean leavesNoNode =
+                concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
         return switch (cause.chain().root().kind()) {
             case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss)
                     || (finding.has(Trait.VOTES_FAIL_TOGETHER) && down.containsAll(finding.subjects()));
+            case PATH -> coverage == Coverage.QUORUM && finding.has(Trait.ADVISED) && isDown;
             case FENCING ->
                     coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
-            case NODES, BAN, RESOURCE, INSTANCES, CAPACITY, STRATEGY, CONSTRAINT, SETTING, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS ->
-                    concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
+            case CAPACITY -> (finding.has(Trait.LACKS_CAPACITY) && concernsService(finding)) || leavesNoNode;
+            case NODES -> (finding.has(Trait.ONE_PLACE) && concernsService(finding)) || leavesNoNode;
+            case BAN, RESOURCE, INSTANCES, STRATEGY, CONSTRAINT, SETTING, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS -> leavesNoNode;
             case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
-            case THRESHOLD, RACE, TIME, DEPENDENCY, WITNESS, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
+            case THRESHOLD, RACE, TIME, DEPENDENCY, WITNESS, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };
     }
 

@@ -70,7 +70,8 @@ class Goal01ServicesMeetGoalsTest {
         CheckAnswer answer = CheckAnswer.typing(design);
         assertThat(answer.only(RULE).correction()).isEqualTo(answer.only(other).correction());
         assertThat(answer.code()).isEqualTo(1);
-        assertThat(Answer.typing(design, "check", "-").out()).containsSubsequence("warning " + other, "error " + RULE, "simulate - --fail");
+        assertThat(Answer.typing(design, "check", "-").out()).containsSubsequence("warning " + other, "error " + RULE, "(same cause)");
+        assertThat(Answer.typing(design, "check", "-", "-v").out()).containsSubsequence("error " + RULE, "simulate - --fail");
     }
 
     @Test

@@ -260,7 +260,7 @@ public final class FencingPanel implements Panel {
         }
         Optional<NodeFenceability> worst = results.stream().max(Comparator.comparing(NodeFenceability::assurance));
         if (hasResults || worst.filter(NodeFenceability::isImpossible).isPresent()) {
-            Label verdict = worst.map(guest -> verdict(Mark.of(guest.assurance()), guest.isImpossible() ? guest.brief() : "as its host, not counted"))
+            Label verdict = worst.map(guest -> verdict(Mark.of(guest.assurance()), guest.isImpossible() ? guest.brief() : "depends on its host"))
                     .orElseGet(() -> verdict(Mark.NONE, "not needed"));
             table.add(verdict, tries + 1, at);
         }

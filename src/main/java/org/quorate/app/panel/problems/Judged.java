@@ -23,7 +23,7 @@ record Judged(Design design, Names names, Checker checker, CheckResult result, L
     /// Takes a while: every remedy is tried on a copy.
     static Judged of(Design design, Facts facts, Checker checker, CheckResult result) {
         return new Judged(design, Names.of(design.topology().elements()), checker, result,
-                FindingEntry.of(Cause.of(checker, design, result), facts.withoutStatus()));
+                FindingEntry.of(Cause.of(checker, design, result), facts.withoutStatus(), checker.rules()));
     }
 
     /// Its message as a title, without the full stop.

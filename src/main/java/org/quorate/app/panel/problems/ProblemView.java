@@ -108,7 +108,7 @@ final class ProblemView {
             case Row.Problem(_, Row.Place place) when place == Row.Place.FOLLOWS -> Labels.of("resolved by the same fix", "muted");
             case Row.Problem(_, Row.Place place) when place == Row.Place.CAUSE -> new Label();
             case Row.Problem problem -> link(label(problem.finding()));
-            case Row.Group group when group.cause() -> link(label(group.finding()));
+            case Row.Group group when group.cause() || group.finding().has(Trait.ADVISED) -> link(label(group.finding()));
             case Row.Group _ -> new Label();
         };
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
 import org.quorate.model.FailureKind;
@@ -154,12 +155,17 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
 
     /// Returns sentences that name the services and failures that the title omits.
     public List<String> others() {
+        return Stream.concat(otherServices().stream(), otherFailures().stream()).toList();
+    }
+
+    public Optional<String> otherServices() {
         Set<String> services = names(misses);
         services.removeAll(names(inTitle()));
+        return services.isEmpty() ? Optional.empty() : Optional.of("Also affects %s.".formatted(Ranges.sorted(services)));
+    }
+
+    public List<String> otherFailures() {
         List<String> sentences = new ArrayList<>();
-        if (!services.isEmpty()) {
-            sentences.add("Also affects %s.".formatted(Ranges.sorted(services)));
-        }
         List<GoalMiss> rest = misses.stream().filter(miss -> !label(miss).equals(label(example()))).toList();
         Set<String> direct = labels(rest.stream().filter(miss -> miss.trial().preparation().isEmpty()).toList());
         if (!direct.isEmpty()) {
