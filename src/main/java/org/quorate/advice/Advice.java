@@ -19,6 +19,8 @@ import org.quorate.simulate.safety.Price;
 public record Advice(Weakness weakness, List<String> changes, Edit cure, Optional<ElementId> element, Promise promise, AdvicePrice price,
         CheckedDesign before, CheckedDesign after) implements Proposal {
 
+    public static final String BEYOND_GOALS = "Your goals do not need this change or its purchases.";
+
     /// Unsafe advice is given only if no safe change was found. The later steps of a [Plan] may remove its danger.
     public boolean isUnsafe() {
         return price.drawbacks().stream().anyMatch(Price::isUnsafe);

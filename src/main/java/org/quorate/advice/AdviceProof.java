@@ -11,6 +11,7 @@ import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
 import org.quorate.advice.cure.FixDoubt;
 import org.quorate.advice.cure.FixSideEffect;
+import org.quorate.advice.cure.Note;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.Part;
 import org.quorate.diff.Interruptions;
@@ -62,7 +63,7 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         }
         Edit edit = changed.edit();
         Design before = unchanged.design();
-        List<String> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
+        List<Note> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
         AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts(), changed.facts()).phrases(),
                 Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), notes, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));

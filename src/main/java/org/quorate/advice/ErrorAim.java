@@ -44,7 +44,7 @@ record ErrorAim(List<Finding> errors, ScenarioAim failures) implements Aim {
         boolean areFixed = errors.stream().noneMatch(error -> remains(error, after));
         String fixed = "This fixes %s.".formatted(Names.listed(errors.stream().map(Finding::rule).distinct().toList()));
         List<GoalCell> met = GoalAim.removedDoubts(before, after);
-        return new Promise(fixed, met, List.of(), GoalAim.conditions(met), areFixed, Optional.empty());
+        return new Promise(List.of(fixed), met, List.of(), GoalAim.conditions(met), areFixed, Optional.empty());
     }
 
     static boolean remains(Finding error, CheckedDesign after) {

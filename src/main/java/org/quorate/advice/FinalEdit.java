@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.advice.cure.Note;
 import org.quorate.analysis.Lazy;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
@@ -93,7 +94,7 @@ final class FinalEdit {
         }
         long watchdogs = purchases.watchdogs();
         if (watchdogs > 0) {
-            lines.add(new Proposal.Line(Proposal.Role.PURCHASE,
+            lines.add(new Proposal.Line(Proposal.Role.EQUIPMENT,
                     "Required, but built into most servers: %s.".formatted(Count.of(watchdogs, "watchdog"))));
         }
         return lines;
@@ -136,7 +137,7 @@ final class FinalEdit {
             List<Advice> members = advice.subList(from, to);
             Instructions instructions = whole.joined(shares.subList(from, to));
             List<String> notes = IntStream.range(from, to).filter(i -> own.get(i).hasEffectOn(whole))
-                    .mapToObj(i -> advice.get(i).price().notes()).flatMap(List::stream).filter(knownNotes::add).toList();
+                    .mapToObj(i -> advice.get(i).price().notes()).flatMap(List::stream).map(Note::text).filter(knownNotes::add).toList();
             result.add(new Part(members, instructions, notes, values.of(members), drawbacks(members, to == advice.size())));
             from = to;
         }

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -43,12 +42,8 @@ final class GoalAim implements Aim {
         List<GoalMiss> open =
                 design.goals().misses().stream().filter(miss -> miss.isOpen() && !settled.contains(new GoalSymptom(miss).key())).toList();
         return GoalCause.of(design.facts(), open).stream().sorted(Comparator.comparingInt(GoalAim::rank))
-                .map(cause -> new Weakness(description(cause), cause.chain(), cause.misses().stream().map(GoalSymptom::new).toList()))
+                .map(cause -> new Weakness(cause.description(), cause.chain(), cause.misses().stream().map(GoalSymptom::new).toList()))
                 .toList();
-    }
-
-    private static String description(GoalCause cause) {
-        return cause.title() + ". " + cause.chain().summary() + cause.others().stream().map(" "::concat).collect(Collectors.joining());
     }
 
     /// A goal that is missed without any failure comes first.
@@ -95,7 +90,7 @@ final class GoalAim implements Aim {
         }
         sentences.addAll(new Premises(after.facts()).of(after.goals(), met));
         remoteSbd(after.facts()).filter(_ -> !met.isEmpty()).ifPresent(sentences::add);
-        return new Promise(String.join(" ", sentences), met, unknown, conditions(met),
+        return new Promise(sentences, met, unknown, conditions(met),
                 unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
                 met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
     }

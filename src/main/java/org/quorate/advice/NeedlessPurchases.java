@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate;
+import org.quorate.advice.cure.Note;
 import org.quorate.analysis.LongWork;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -138,8 +139,8 @@ final class NeedlessPurchases {
         Edit all = steps.stream().map(Advice::cure).reduce(Edit::and).orElseThrow();
         Edit edit = Edit.of(all.label(), all.change()).completed((_, bought) -> purchase.removedFrom(bought).orElse(bought))
                 .assuming(all.assumed().stream().filter(each -> namesNone(each.what() + " " + each.value(), removed)).toList());
-        List<String> notes = steps.stream().flatMap(step -> step.price().notes().stream()).filter(note -> namesNone(note, removed))
-                .toList();
+        List<Note> notes = steps.stream().flatMap(step -> step.price().notes().stream())
+                .filter(note -> Collections.disjoint(note.objects(), removed)).toList();
         Candidate candidate = new Candidate(edit, steps.getFirst().element(), Candidate.Effort.MACHINE, notes, false);
         ChangedDesign.Change change = new ChangedDesign.Change(_ -> List.of(candidate), false, List.of(candidate));
         Weakness weakness = steps.stream().map(Advice::weakness).reduce(Weakness::and).orElseThrow();

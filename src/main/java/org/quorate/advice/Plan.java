@@ -3,7 +3,6 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.analysis.Lazy;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -66,7 +65,7 @@ public final class Plan {
         List<PlanStep> result = new ArrayList<>();
         for (Proposal proposal : proposals) {
             if (proposal instanceof NoAdvice) {
-                result.add(new PlanStep(List.of(proposal), proposal.lines(), Optional.empty()));
+                result.add(new PlanStep(List.of(proposal), proposal.lines(), proposal.lines(), Optional.empty()));
                 continue;
             }
             FinalEdit edit = finalEdit.get().orElseThrow();
@@ -76,7 +75,8 @@ public final class Plan {
     }
 
     private static PlanStep step(FinalEdit edit, FinalEdit.Part part) {
-        return new PlanStep(List.copyOf(part.advice()), new StepText(edit, part).lines(),
+        StepText text = new StepText(edit, part);
+        return new PlanStep(List.copyOf(part.advice()), text.lines(true), text.lines(false),
                 Optional.of(Edit.of(part.label(), cures(part.advice()).change())));
     }
 
@@ -96,15 +96,14 @@ public final class Plan {
     }
 
     /// Returns the shopping list of a plan with several steps. The lines of a single step include it.
-    private List<Proposal.Line> shoppingList() {
+    List<Proposal.Line> shoppingList() {
         return finalEdit.get().filter(edit -> edit.parts().size() > 1).map(FinalEdit::shoppingList).orElse(List.of());
     }
 
-    /// Returns the lines of all advice without the changes, for a preview that shows those itself.
+    /// Returns the full text of all advice without the changes.
     public List<String> remarks() {
-        Stream<Proposal.Line> ofSteps = steps().stream().filter(step -> step.cure().isPresent()).flatMap(step -> step.lines().stream());
-        return Stream.concat(shoppingList().stream(), ofSteps).filter(line -> line.role() != Proposal.Role.CHANGE).map(Proposal.Line::text)
-                .distinct().toList();
+        return PlanOutline.of(this, true).ofAdvice().stream().filter(line -> line.role() != Proposal.Role.CHANGE).map(Proposal.Line::text)
+                .toList();
     }
 
     /// Returns the missing facts that the user can state before the first change.
@@ -117,17 +116,23 @@ public final class Plan {
     /// Returns the whole shopping list and what stays open; empty if the only step says it all.
     public Optional<String> summary() {
         List<String> sentences = new ArrayList<>(shoppingList().stream().map(Proposal.Line::text).toList());
-        int open = proposals.size() - advice().size();
-        int cured = steps().size() - open;
+        long cured = steps().stream().filter(step -> step.cure().isPresent()).count();
         if (cured > 1) {
             sentences.add("The plan has %d steps.".formatted(cured));
         }
+        sentences.addAll(openCauses());
+        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+    }
+
+    List<String> openCauses() {
+        List<String> sentences = new ArrayList<>();
+        int open = proposals.size() - advice().size();
         if (open > 0 && proposals.size() > 1) {
             sentences.add("%s your decision.".formatted(Count.of(open, "cause needs", "causes need")));
         }
         if (!isComplete) {
             sentences.add("Further causes follow.");
         }
-        return sentences.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", sentences));
+        return sentences;
     }
 }

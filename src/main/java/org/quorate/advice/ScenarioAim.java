@@ -110,7 +110,7 @@ record ScenarioAim(List<List<List<Event>>> scenarios, Set<StepSymptom.Kind> kind
         };
         String scope =
                 scenarios.size() > 1 ? " after each of these failures." : scenarios.getFirst().size() > 1 ? " after each step." : ".";
-        return new Promise(text + scope, List.of(), List.of(), List.of(), true, Optional.empty());
+        return new Promise(List.of(text + scope), List.of(), List.of(), List.of(), true, Optional.empty());
     }
 
     @Override

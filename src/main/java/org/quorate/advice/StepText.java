@@ -7,8 +7,10 @@ import org.quorate.advice.FinalEdit.Part;
 import org.quorate.advice.Proposal.Line;
 import org.quorate.advice.Proposal.Role;
 import org.quorate.analysis.Facts;
+import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.ManualStep.Moment;
+import org.quorate.export.pcs.WorkItem;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.edit.Assumed;
@@ -16,12 +18,27 @@ import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Words one step of a plan.
-record StepText(FinalEdit edit, Part part) {
+final class StepText {
 
-    List<Line> lines() {
+    private static final String MANUAL_WORK = "Manual work";
+
+    private final FinalEdit edit;
+    private final Part part;
+    private final List<Line> outcome;
+
+    StepText(FinalEdit edit, Part part) {
+        this.edit = edit;
+        this.part = part;
+        outcome = outcome();
+    }
+
+    /// @param isFull whether it has every cable and command
+    List<Line> lines(boolean isFull) {
         List<Line> lines = new ArrayList<>();
         for (AlikeConditions alike : AlikeConditions.of(questions())) {
             lines.add(new Line(Role.QUESTION, "First specify the %s of %s. The advice holds only if %s."
@@ -31,28 +48,49 @@ record StepText(FinalEdit edit, Part part) {
             lines.addAll(edit.shoppingList());
         }
         List<String> unsafe = part.unsafeInstructions();
-        List<String> changes = part.instructions().changes();
-        List<String> headlines = part.instructions().headlines();
-        for (int i = 0; i < changes.size(); i++) {
-            String change = changes.get(i);
+        Instructions instructions = part.instructions();
+        for (String change : isFull || !unsafe.isEmpty() ? instructions.changes() : instructions.overview(edit.finished().facts())) {
             String end = unsafe.contains(change) ? FinalEdit.UNSAFE_MARK + "." : ".";
-            lines.add(new Line(Role.CHANGE, change.substring(0, change.length() - 1) + end, headlines.get(i) + end));
+            lines.add(new Line(Role.CHANGE, change.substring(0, change.length() - 1) + end));
         }
-        part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
-        detail("Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
-        detail("Result", Stream.of(result()), lines);
-        List<Assumption> ofNewObjects = conditions().stream().filter(each -> !isAboutObjectOf(edit.start(), each)).toList();
-        detail("Condition", ofNewObjects.isEmpty() ? Stream.empty() : Stream.of("This holds " + Assumption.onlyIf(ofNewObjects) + "."),
-                lines);
-        detail("Interruption", interruptions(), lines);
-        for (ManualStep step : part.instructions().furtherSteps()) {
-            detail(step.moment() == Moment.AFTER ? "Manual work afterwards" : "Manual work", Stream.of(step.text()), lines);
+        lines.addAll(outcome);
+        lines.addAll(isFull ? manualSteps() : workList());
+        part.notes().forEach(note -> lines.add(new Line(Role.WORK, MANUAL_WORK, note)));
+        for (List<Assumed> alike : Groups.of(part.assumed(), Assumed::what)) {
+            lines.add(new Line(Role.ASSUMED, alike.getFirst().what(), Names.listed(alike.stream().map(Assumed::value).distinct().toList())));
         }
-        detail("Note", Stream.concat(part.notes().stream(), missingBmcs()), lines);
-        Assumed.inFull(part.assumed()).ifPresent(values -> lines.add(new Line(Role.DETAIL, values)));
-        part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
-        detail("Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         return lines;
+    }
+
+    private List<Line> outcome() {
+        List<Line> lines = new ArrayList<>();
+        part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
+        add(Role.DETAIL, "Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
+        add(Role.DETAIL, "Result", Stream.of(result()).filter(text -> !text.isEmpty()), lines);
+        List<Assumption> ofNewObjects = conditions().stream().filter(each -> !isAboutObjectOf(edit.start(), each)).toList();
+        if (!ofNewObjects.isEmpty()) {
+            lines.add(new Line(Role.DETAIL, "Condition", "This holds " + Assumption.onlyIf(ofNewObjects) + "."));
+        }
+        add(Role.DETAIL, "Note", missingBmcs(), lines);
+        part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
+        add(Role.DETAIL, "Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
+        add(Role.INTERRUPTION, "Interruption", interruptions(), lines);
+        // A stop of the cluster is among the interruptions.
+        Stream<ManualStep> work = part.instructions().furtherSteps().stream().filter(step -> !step.isOfStop());
+        add(Role.RISK, "Risk", work.flatMap(step -> step.caution().stream()), lines);
+        return lines;
+    }
+
+    private List<Line> manualSteps() {
+        return part.instructions().furtherSteps().stream().map(step -> work(step, step.text())).toList();
+    }
+
+    private List<Line> workList() {
+        return WorkItem.of(part.instructions().furtherSteps()).stream().map(item -> work(item.steps().getFirst(), item.title())).toList();
+    }
+
+    private static Line work(ManualStep first, String text) {
+        return new Line(Role.WORK, first.moment() == Moment.AFTER ? MANUAL_WORK + " afterwards" : MANUAL_WORK, text);
     }
 
     /// The first step asks for all steps, because an answer can make its purchases useless.
@@ -78,10 +116,16 @@ record StepText(FinalEdit edit, Part part) {
         return host.controller().flatMap(ManagementController::address).isPresent();
     }
 
+    /// Omits the remarks of earlier steps, such as what they assume.
     private String result() {
         List<Promise> promises = part.advice().stream().map(Advice::promise).toList();
         boolean isKnown = promises.stream().allMatch(promise -> promise.unknown().isEmpty());
-        return Promise.text(promises, isKnown ? List.of() : edit.finished().goals().cells());
+        List<String> said = advice(earlierParts()).flatMap(each -> each.promise().remarks().stream()).toList();
+        return Promise.text(promises, isKnown ? List.of() : edit.finished().goals().cells(), said);
+    }
+
+    private List<Part> earlierParts() {
+        return edit.parts().subList(0, edit.parts().indexOf(part));
     }
 
     static boolean isAboutObjectOf(CheckedDesign design, Assumption condition) {
@@ -90,7 +134,7 @@ record StepText(FinalEdit edit, Part part) {
 
     /// Returns those that no earlier step states.
     private List<Assumption> conditions() {
-        List<Assumption> stated = conditions(edit.parts().subList(0, edit.parts().indexOf(part)));
+        List<Assumption> stated = conditions(earlierParts());
         return conditions(List.of(part)).stream().filter(each -> !stated.contains(each))
                 .filter(each -> each.object().isEmpty() || isAboutObjectOf(edit.finished(), each)).toList();
     }
@@ -115,10 +159,10 @@ record StepText(FinalEdit edit, Part part) {
                 : advice.weakness().remainingHarm(advice.before().facts(), edit.finished().facts())).stream();
     }
 
-    private static void detail(String label, Stream<String> sentences, List<Line> lines) {
+    private static void add(Role role, String label, Stream<String> sentences, List<Line> lines) {
         List<String> distinct = sentences.distinct().toList();
         if (!distinct.isEmpty()) {
-            lines.add(new Line(Role.DETAIL, label + ": " + String.join(" ", distinct)));
+            lines.add(new Line(role, label, String.join(" ", distinct)));
         }
     }
 }

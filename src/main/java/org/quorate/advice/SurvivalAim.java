@@ -62,7 +62,7 @@ record SurvivalAim(Aim goals) implements Aim {
         GoalMiss miss = slowest.get();
         String sentence = "After the failure of %s, %s recovers, but misses its time limit of %d s by %d s.".formatted(
                 miss.trial().failure().label(), miss.service().name(), miss.requirement().within().orElseThrow(), secondsOver(miss));
-        return new Promise(promise.metGoals().isEmpty() ? "" : promise.remarks(), promise.metGoals(), promise.unknown(),
+        return new Promise(promise.metGoals().isEmpty() ? List.of() : promise.remarks(), promise.metGoals(), promise.unknown(),
                 promise.conditions(), promise.isCertain(), Optional.of(new Promise.Recovery(miss, -secondsOver(miss)))).adding(sentence);
     }
 

@@ -7,6 +7,7 @@ public record PathAssumption(Kind kind, String subject) {
 
     public enum Kind {
         NO_PORT("the ports of %s are not known"),
+        NO_CLIENT_NETWORK("the network of the clients of %s is not known"),
         NO_SWITCH("the switch of %s is not known"),
         ROUTED("traffic to %s is routed over any working port"),
         NO_UPLINK("no uplink joins %s"),

@@ -32,6 +32,7 @@ import org.quorate.app.view.table.TableContext;
 import org.quorate.app.view.table.TableTabs;
 import org.quorate.app.view.table.TablesView;
 import org.quorate.app.widget.control.PendingMark;
+import org.quorate.app.widget.finding.Remarks;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
@@ -54,7 +55,7 @@ final class WorkArea {
     private final Panels panels;
     private final WindowFrame frame;
     private Consumer<Scenario> play = _ -> {};
-    private BiConsumer<Edit, List<String>> preview = (_, _) -> {};
+    private BiConsumer<Edit, Remarks> preview = (_, _) -> {};
     private boolean switchedForImport;
     private boolean wasLowerFolded;
 
@@ -82,7 +83,7 @@ final class WorkArea {
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
                 this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
-                canvas.model()::highlight, (edit, remarks) -> preview.accept(edit, remarks), () -> askForGoalData(goals)));
+                canvas.model()::highlight, (edit, prices) -> preview.accept(edit, new Remarks(prices)), () -> askForGoalData(goals)));
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
         frame.showNotes(notices.notes(), views.shownProperty());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
@@ -200,7 +201,7 @@ final class WorkArea {
     }
 
     /// Sets how the Goals view plays a failure, and how a change is previewed.
-    void connectModes(Consumer<Scenario> whatIf, BiConsumer<Edit, List<String>> comparison) {
+    void connectModes(Consumer<Scenario> whatIf, BiConsumer<Edit, Remarks> comparison) {
         play = whatIf;
         preview = comparison;
     }

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.advice.Advice;
@@ -56,7 +55,7 @@ final class AdviceQuestions {
         this.streams = streams;
         this.asking = asking;
         this.checker = checker;
-        text = new TextOutput(streams.err(), Display.PLAIN);
+        text = new TextOutput(streams.err(), streams.display().isVerbose() ? Display.PLAIN.verbose() : Display.PLAIN);
     }
 
     /// Asks about the site links that the goals need, and then about the plan. A plan can need more links, and a new link can fail.
@@ -120,7 +119,9 @@ final class AdviceQuestions {
             hasMore = !plan.isComplete();
             for (PlanStep step : plan.steps()) {
                 List<Fix> choices = choices(step.cure());
-                Optional<Fix> chosen = ask(step.rules(), step, choices, reason -> acceptance(step, reason));
+                new AdviceText(text).printChoice(step.rules(), step);
+                Optional<Fix> chosen = asking.choose(choices, reason -> acceptance(step, reason));
+                asking.notePlanQuestion();
                 design = applied(step.rules(), chosen, design);
                 step.proposals().forEach(proposal -> skipped.add(proposal.weakness()));
                 boolean isTaken = chosen.filter(choices::contains).isPresent();
@@ -173,11 +174,20 @@ final class AdviceQuestions {
             if (first.isPresent()) {
                 Plan alone = new Plan(List.of(first.get()), true);
                 List<Fix> choices = choices(alone.edit());
-                design = applied(rule, asks ? ask(rule, alone.steps().getFirst(), choices, reason -> acceptance(alike, reason))
+                design = applied(rule, asks ? askAboutFindings(alike, alone.steps().getFirst(), choices, design)
                         : ifSafe(rule, first.get(), choices), design);
             }
         }
         return design;
+    }
+
+    private Optional<Fix> askAboutFindings(List<Finding> alike, PlanStep step, List<Fix> choices, Design design) {
+        asking.markEndOfPlan();
+        new AdviceText(text).printChoice(alike.getFirst().rule(), step);
+        if (!design.goals().isEmpty() && !choices.isEmpty() && step.proposals().getFirst().weakness().misses().isEmpty()) {
+            text.field("     ", "Optional: " + Advice.BEYOND_GOALS);
+        }
+        return asking.choose(choices, reason -> acceptance(alike, reason));
     }
 
     private static List<Settings.Waiver> acceptance(List<Finding> findings, String reason) {
@@ -194,11 +204,6 @@ final class AdviceQuestions {
 
     private static List<Fix> choices(Optional<Edit> change) {
         return change.stream().map(edit -> new Fix(edit.label(), edit, true)).toList();
-    }
-
-    private Optional<Fix> ask(String rule, PlanStep step, List<Fix> choices, Function<String, List<Settings.Waiver>> waivers) {
-        new AdviceText(text).printChoice(rule, step);
-        return asking.choose(choices, waivers);
     }
 
     private Design applied(String rule, Optional<Fix> chosen, Design design) {

@@ -25,6 +25,7 @@ final class AskingDecision implements Fixer.Decision {
     private final Streams streams;
     private final BufferedReader answers;
     private boolean hasEnded;
+    private boolean isAfterPlan;
 
     AskingDecision(Streams streams) {
         this.streams = streams;
@@ -33,8 +34,21 @@ final class AskingDecision implements Fixer.Decision {
 
     @Override
     public Optional<Fix> on(Finding finding, Function<Fix, List<Price>> prices) {
+        markEndOfPlan();
         return ask(finding.rule() + " " + finding.message(), finding.fixes(), prices,
                 reason -> Waiving.waivers(finding, reason, "", Optional.empty()));
+    }
+
+    void notePlanQuestion() {
+        isAfterPlan = true;
+    }
+
+    /// Separates a question about a finding from the plan, if the last question was about that.
+    void markEndOfPlan() {
+        if (isAfterPlan) {
+            streams.err().print("\nThe plan for the goals ends here. The next questions are about other findings.\n");
+        }
+        isAfterPlan = false;
     }
 
     /// Lists some fixes below a question, and reads the choice.

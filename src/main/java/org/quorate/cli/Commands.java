@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
 /// All subcommands behind one name, with one way to end.
 public final class Commands {
 
-    private static final Set<String> WITH_DETAILS = Set.of("check", "simulate", "sweep", "diff", "import", "test");
+    private static final Set<String> WITH_DETAILS = Set.of("check", "fix", "simulate", "sweep", "diff", "import", "test");
 
     private final Streams streams;
     private final Progress progress;

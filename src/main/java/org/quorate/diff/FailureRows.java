@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.diff.SummaryRow.Cell;
 import org.quorate.model.FailureKind;
+import org.quorate.model.SiteLink;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.simulate.goal.GoalCell;
@@ -28,18 +30,21 @@ import org.quorate.text.Sentence;
 final class FailureRows {
 
     private static final int NAMED = 2;
+    private static final Map<FailureKind, String> LINK_NOTES =
+            Map.of(FailureKind.NETWORK, "without site links", FailureKind.SITE, "or site link");
     static final Cell ABSENT = Cell.plain("Not in the design", "");
 
     private FailureRows() {
     }
 
     static List<SummaryRow> of(DesignCheck before, DesignCheck after) {
+        boolean hasLinks = Stream.of(before, after).anyMatch(check -> check.facts().topology().all(SiteLink.class).findAny().isPresent());
         List<SummaryRow> rows = new ArrayList<>();
         for (FailureKind kind : FailureKind.SINGLE) {
             Optional<Cell> old = cell(before, kind);
             Optional<Cell> now = cell(after, kind);
             if (old.isPresent() || now.isPresent()) {
-                rows.add(new SummaryRow(kind.label(), "", old.orElse(ABSENT), now.orElse(ABSENT)));
+                rows.add(new SummaryRow(kind.label(), hasLinks ? LINK_NOTES.getOrDefault(kind, "") : "", old.orElse(ABSENT), now.orElse(ABSENT)));
             }
         }
         return List.copyOf(rows);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
+import org.quorate.advice.cure.Note;
 import org.quorate.cli.GoalCases;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.ScriptedChange;
@@ -64,23 +65,36 @@ class AdviceStepsLawTest {
         Design cured = plan.advice().isEmpty() ? design : plan.advice().getLast().after().design();
         Design applied = plan.withOpenWork(cured);
         List<String> printed = compare(design, cured).script().leftOut().stream().map(step -> step.message().split(": ", 2)[1]).toList();
-        List<String> ofStops = new ScriptedChange(design, cured, List.of(), Optional.empty(), UnaryOperator.identity()).manualSteps()
-                .stream()
-                .filter(ManualStep::isOfStop).map(ManualStep::text).toList();
+        List<ManualStep> steps = new ScriptedChange(design, cured, List.of(), Optional.empty(), UnaryOperator.identity()).manualSteps();
+        List<String> ofStops = steps.stream().filter(ManualStep::isOfStop).map(ManualStep::text).toList();
 
         assertThat(compare(design, applied).manualSteps()).as(name).filteredOn(printed::contains).isEqualTo(printed);
         assertThat(applied.info().listedTasks()).as(name).map(OutsideTask::text).filteredOn(printed::contains)
                 .isEqualTo(printed.stream().filter(step -> !ofStops.contains(step)).toList());
         List<String> shown = new ArrayList<>();
         for (PlanStep step : plan.steps()) {
-            List<String> own = step.lines().stream().map(line -> line.text().replace(FinalEdit.UNSAFE_MARK, ""))
-                    .filter(text -> text.startsWith("Manual work") || printed.contains(text))
-                    .map(text -> text.replaceFirst("^Manual work( afterwards)?: ", "")).toList();
+            List<String> notes = step.advice().stream().flatMap(each -> each.price().notes().stream()).map(Note::text).toList();
+            List<String> own = step.lines().stream().filter(line -> !notes.contains(line.value()))
+                    .filter(line -> line.role() == Proposal.Role.WORK || printed.contains(line.value().replace(FinalEdit.UNSAFE_MARK, "")))
+                    .map(line -> line.value().replace(FinalEdit.UNSAFE_MARK, "")).toList();
             assertThat(own).as(name).isEqualTo(printed.stream().filter(own::contains).toList());
             shown.addAll(own);
         }
         assertThat(shown).as(name).containsExactlyInAnyOrderElementsOf(printed);
+        assertOverviewKeepsHarms(name, plan, steps);
         assertThat(unexplained(design.topology(), applied.topology())).as("%s: hardware without a step", name).isEmpty();
+    }
+
+    private static void assertOverviewKeepsHarms(String name, Plan plan, List<ManualStep> steps) {
+        String overview = String.join(" ", PlanOutline.of(plan, false).ofAdvice().stream().map(Proposal.Line::text).toList());
+        for (ManualStep step : steps) {
+            if (step.isOfStop()) {
+                assertThat(overview).as(name).contains("stops the whole cluster");
+            } else {
+                step.caution().ifPresent(caution -> assertThat(overview).as(name).contains(caution));
+            }
+            step.procedure().ifPresent(procedure -> assertThat(overview).as(name).containsOnlyOnce(procedure.title() + "."));
+        }
     }
 
     private static Comparison compare(Design before, Design after) {

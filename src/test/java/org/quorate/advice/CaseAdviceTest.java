@@ -100,7 +100,7 @@ class CaseAdviceTest {
         assertThat(advice.text()).contains("Buy: 1 site, 1 qnetd host, 1 switch, 2 site links and 1 network cable.",
                 "Required, but built into most servers: 4 watchdogs.",
                 "Interruption: This change stops the whole cluster.",
-                "Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
+                "install corosync-qnetd", "gw1, gw2, gw3 cannot be fenced.");
         assertThat(goals.advice().getLast().weakness().errors()).extracting(Finding::rule).containsOnly("DOM-02");
         assertThat(List.of(advisor.forScenario(Advise.instants(ship, "engine")), Advise.finding(ship, "DOM-01")))
                 .allSatisfy(plan -> assertThat(texts(plan)).isEqualTo(texts(goals)));

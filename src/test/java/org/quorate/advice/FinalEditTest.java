@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.advice.cure.Note;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.compose.fencing.SbdDiskFencing;
@@ -49,8 +50,9 @@ class FinalEditTest {
     private Design step(Design result, List<Price> drawbacks, Assumed... assumed) {
         CheckedDesign before = steps.isEmpty() ? start : steps.getLast().after();
         steps.add(new Advice(weakness, List.of(), Edit.of("Change", _ -> result).assuming(List.of(assumed)), Optional.empty(),
-                new Promise("It works.", List.of(), List.of(), List.of(), true, Optional.empty()),
-                new AdvicePrice(List.of(), List.of(), List.of("Do the work of step %d.".formatted(steps.size() + 1)), drawbacks,
+                new Promise(List.of("It works."), List.of(), List.of(), List.of(), true, Optional.empty()),
+                new AdvicePrice(List.of(), List.of(), List.of(new Note("Do the work of step %d.".formatted(steps.size() + 1), List.of())),
+                        drawbacks,
                         Optional.empty()),
                 before, before.after(result)));
         return result;

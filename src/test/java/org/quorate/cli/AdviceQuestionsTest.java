@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.advice.Advice;
 import org.quorate.advice.Advise;
+import org.quorate.advice.Plan;
+import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
 
 class AdviceQuestionsTest {
@@ -60,8 +62,11 @@ class AdviceQuestionsTest {
         List<String> outputs = List.of(Answer.typing("\n", "fix", design, "--ask").err(), Answer.to("sweep", design).out(),
                 Answer.to("export", design, "--format", "report").out().replaceAll("<[^>]*>", " "));
 
+        PlanStep step = new Plan(List.of(advice), true).steps().getFirst();
         assertThat(outputs).allSatisfy(text -> assertThat(text.replaceAll("\\s+", " "))
-                .contains(advice.lines().stream().map(Proposal.Line::text).toList()));
+                .contains(step.overview().stream().map(Proposal.Line::value).toList()));
+        assertThat(List.of(Answer.typing("\n", "fix", design, "--ask", "--verbose").err(), Answer.to("sweep", design, "--verbose").out()))
+                .allSatisfy(text -> assertThat(text.replaceAll("\\s+", " ")).contains(step.lines().stream().map(Proposal.Line::value).toList()));
         assertThat(outputs.getFirst().strip()).as("missed goals come first").startsWith("GOAL-01 ");
     }
 

@@ -51,7 +51,7 @@ class GoalCausesCommandTest {
 
     @Test
     void otherFailuresNameTheirMove() {
-        assertThat(check("missed-after-move")).contains("miss the goal after reps is moved to elk2: cold-start-without:host:elk2")
+        assertThat(check("missed-after-move")).contains("miss the goal while reps is active on elk2: cold-start-without:host:elk2")
                 .doesNotContain("miss the goal:");
     }
 

@@ -68,7 +68,7 @@ class GoalVerdictsTest {
     @Test
     void theSlowestFailoverCountsEveryRestingPlace() {
         assertThat(Answer.to("sweep", GoalCases.file("idle-node"), "--verbose").out())
-                .containsPattern("Slowest failover: about 148 s.*moved\\sto\\sn3")
+                .containsPattern("Slowest failover: about 148 s.*active\\son\\sn3")
                 .containsPattern("only after +move:\\S+@n3");
     }
 

@@ -124,7 +124,7 @@ final class AddNode implements StandardDesign {
         String where = racks.isEmpty() ? "" : " in another rack";
         String label = "Add %s %s%s".formatted(Count.form(count, kind, kind + "s"), Ranges.of(names), where);
         return new Candidate(Edit.of(label, edit.change()).assuming(edit.assumed()), peers.getFirst().machine(), Candidate.Effort.MACHINE)
-                .needing("Install %s like the other %ss.".formatted(Ranges.of(names), kind));
+                .needing(new Note("Install %s like the other %ss.".formatted(Ranges.of(names), kind), names));
     }
 
     private static Edit added(Draft start, int count, List<Node> peers, List<ElementId> racks, List<Resource> needing) {

@@ -63,7 +63,12 @@ final class AddQuorumDevice implements Cure {
     /// @param target empty if the design has no racks or sites
     private static Candidate adding(Trouble trouble, Optional<Destination> target) {
         Optional<ElementId> shown = target.map(Destination::place).flatMap(trouble.topology()::find).map(Element::id);
-        return new Candidate(edit(trouble, target), shown, Effort.MACHINE).needing(INDEPENDENT);
+        Candidate candidate = new Candidate(edit(trouble, target), shown, Effort.MACHINE);
+        if (target.isPresent()) {
+            return candidate;
+        }
+        QuorumDevice device = candidate.edit().apply(trouble.design()).topology().quorumDevice().orElseThrow();
+        return candidate.needing(new Note(INDEPENDENT, List.of(device.name())));
     }
 
     static Edit edit(Trouble trouble, Optional<Destination> target) {

@@ -79,7 +79,8 @@ final class AllowElsewhere implements Cure {
                 bans.isEmpty() ? "add a location constraint" : "remove " + Names.listed(bans, NAMED));
         return admission.adding(List.of(node))
                 .map(edit -> Candidate.of(label, Optional.of(admission.resource().id()), Candidate.Effort.CONFIGURATION, edit::apply)
-                        .needing("Install the software on that node, and give it access to the data."));
+                        .needing(new Note("Install the software of %s on %s, and give it access to the data."
+                                .formatted(admission.resource().name(), node.name()), List.of(node.name()))));
     }
 
     private static List<LocationConstraint> bansByName(Admission admission, Node node) {

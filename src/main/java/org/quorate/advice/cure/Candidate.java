@@ -14,9 +14,8 @@ import org.quorate.model.edit.Edit;
 ///
 /// @param edit       its label is an imperative
 /// @param element    the object to look at; empty: the cluster as a whole
-/// @param notes      sentences on what the change needs, and no comparison of designs can tell
 /// @param isTotal    whether its label includes what earlier candidates of the same cure have changed
-public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, List<String> notes, boolean isTotal) {
+public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, List<Note> notes, boolean isTotal) {
 
     /// The work of a change, apart from its purchases.
     public enum Effort {
@@ -67,7 +66,11 @@ public record Candidate(Edit edit, Optional<ElementId> element, Effort effort, L
     }
 
     Candidate needing(String sentence) {
-        return new Candidate(edit, element, effort, Stream.concat(notes.stream(), Stream.of(sentence)).toList(), isTotal);
+        return needing(new Note(sentence, List.of()));
+    }
+
+    Candidate needing(Note note) {
+        return new Candidate(edit, element, effort, Stream.concat(notes.stream(), Stream.of(note)).toList(), isTotal);
     }
 
     Candidate needing(List<String> sentences) {

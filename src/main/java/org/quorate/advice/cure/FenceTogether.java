@@ -29,15 +29,13 @@ final class FenceTogether implements Cure {
             edits.apply(Edit.of("", design -> PropertyEdit.set(design, "concurrent-fencing", "true")));
             settings.add("concurrent-fencing=true");
         }
-        List<String> notes = new ArrayList<>();
         for (FenceDevice device : trouble.facts().fencing().devices()) {
             if (device.agent() == FenceAgent.SBD && device.primitive().parameter(LIMIT).isEmpty()) {
                 edits.apply(ResourceRemedy.setParameter(device.primitive(), LIMIT, "-1"));
                 settings.add("%s=-1 for %s".formatted(LIMIT, device.name()));
-                notes.add("With %s=-1, %s fences several nodes at once.".formatted(LIMIT, device.name()));
             }
         }
         String label = "Set %s, so that nodes are fenced in parallel".formatted(String.join(" and ", settings));
-        return settings.isEmpty() ? List.of() : List.of(new Candidate(edits.edit(label), Optional.empty(), Effort.OPTION).needing(notes));
+        return settings.isEmpty() ? List.of() : List.of(new Candidate(edits.edit(label), Optional.empty(), Effort.OPTION));
     }
 }

@@ -68,11 +68,11 @@ final class MoveData implements StandardDesign {
     }
 
     /// The move of a VM's disks is a manual step.
-    private static List<String> notes(List<LocalVolume> volumes, SharedStorage array) {
+    private static List<Note> notes(List<LocalVolume> volumes, SharedStorage array) {
         List<Element> others = volumes.stream().map(LocalVolume::owner).filter(owner -> !(owner instanceof VirtualMachine)).toList();
         return others.isEmpty() ? List.of()
-                : List.of("Stop %s, and copy the data to volumes of %s that all nodes see.".formatted(listed(others.stream()), array
-                        .name()));
+                : List.of(new Note("Stop %s, and copy the data to volumes of %s that all nodes see."
+                        .formatted(listed(others.stream()), array.name()), List.of(array.name())));
     }
 
     private static String listed(Stream<? extends Element> objects) {

@@ -37,7 +37,7 @@ final class ReplicateDisks implements StandardDesign {
             draft = draft.next(resource.edit().apply(draft.design()));
         }
         return List.of(new Candidate(edit, Optional.of(volumes.getFirst().owner().id()), Candidate.Effort.EQUIPMENT,
-                NewDrbdResource.notes(resources), false));
+                List.of(), false).needing(NewDrbdResource.notes(resources)));
     }
 
     /// Pacemaker can promote two DRBD resources on different nodes, so the volumes of resources that run together need a common one.

@@ -43,7 +43,7 @@ final class SkipRetries implements Cure {
         String label = namesByOption.entrySet().stream().map(each -> "%s=1 for %s".formatted(each.getKey(), Ranges.of(each.getValue())))
                 .collect(Collectors.joining(", and ", "Set ", ""));
         return List.of(new Candidate(Edit.put(label, devices), Optional.of(devices.getFirst().id()), Candidate.Effort.CONFIGURATION)
-                .needing("If a device fails to answer once, Pacemaker uses the next fencing level."));
+                .needing("Check that the fence devices answer reliably: after one missed answer, Pacemaker uses the next level."));
     }
 
     private static List<FenceDevice> withFallback(Facts facts) {

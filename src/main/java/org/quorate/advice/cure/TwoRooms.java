@@ -42,7 +42,7 @@ final class TwoRooms implements StandardDesign {
         Facts facts = site.edits.draft().facts();
         List<Node> nodes = facts.nodes().clusterNodes();
         if (FenceByWatchdog.suffices(facts, nodes)) {
-            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes, trouble), List.of());
+            site.add("enable diskless SBD", FenceByWatchdog.edit("", nodes, trouble));
         }
         return site.changes.size() > 1 ? Optional.of(site.candidate()) : Optional.empty();
     }
@@ -70,7 +70,6 @@ final class TwoRooms implements StandardDesign {
         private final Destination third;
         private final EditSequence edits;
         private final List<String> changes = new ArrayList<>();
-        private final List<String> work = new ArrayList<>();
 
         ThirdSite(Trouble trouble, List<ElementId> rooms, Destination third, boolean needsVote) {
             this.third = third;
@@ -79,23 +78,21 @@ final class TwoRooms implements StandardDesign {
             Optional<QuorumDevice> device = trouble.topology().quorumDevice();
             Optional<ElementId> site = new Places(trouble).site(device.flatMap(trouble.facts().endpoints()::place));
             if (needsVote && device.isEmpty() && AddQuorumDevice.fits(trouble)) {
-                add("add a quorum device", AddQuorumDevice.edit(trouble, Optional.of(third)), List.of(AddQuorumDevice.INDEPENDENT));
+                add("add a quorum device", AddQuorumDevice.edit(trouble, Optional.of(third)));
             } else if (site.filter(rooms::contains).isPresent()) {
-                add("move the quorum device", MoveQuorumDevice.moving(device.orElseThrow(), third, trouble),
-                        List.of(AddQuorumDevice.INDEPENDENT));
+                add("move the quorum device", MoveQuorumDevice.moving(device.orElseThrow(), third, trouble));
             }
-            MoveWitness.edit(trouble, third).ifPresent(edit -> add("run the witness", edit, List.of()));
+            MoveWitness.edit(trouble, third).ifPresent(edit -> add("run the witness", edit));
         }
 
-        void add(String change, Edit edit, List<String> notes) {
+        void add(String change, Edit edit) {
             changes.add(change);
             edits.apply(edit);
-            work.addAll(notes);
         }
 
         Candidate candidate() {
             String label = "Use %s as the third place: %s".formatted(third.phrase(), Names.listed(changes));
-            return new Candidate(edits.edit(label), Optional.empty(), Effort.MACHINE).needing(work);
+            return new Candidate(edits.edit(label), Optional.empty(), Effort.MACHINE);
         }
     }
 }

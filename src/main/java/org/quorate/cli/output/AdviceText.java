@@ -1,52 +1,51 @@
 package org.quorate.cli.output;
 
 import java.util.List;
-import org.quorate.advice.Advisor;
+import java.util.Set;
 import org.quorate.advice.Plan;
+import org.quorate.advice.PlanOutline;
 import org.quorate.advice.PlanStep;
-import org.quorate.advice.Proposal;
-import org.quorate.simulate.goal.GoalMatrix;
-import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.advice.Proposal.Line;
+import org.quorate.advice.Proposal.Role;
+import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.text.Groups;
 
-/// Prints the advisor's answers.
+/// Prints the advisor's answers. Only verbose output has every cable and command.
 public record AdviceText(TextOutput out) {
 
     private static final String INDENT = "     ";
 
-    /// Prints the plan for the goals, if one is missed.
-    void printPlan(Advisor advisor, GoalMatrix goals) {
-        if (goals.misses().stream().noneMatch(GoalMiss::isOpen)) {
-            return;
-        }
-        if (!advisor.isQuick()) {
-            out.line(Style.DIM, "Run quorate fix --ask to see how this large design can meet its goals.");
-            return;
-        }
-        Plan plan = advisor.forGoals();
+    /// @param explained the causes that the reader already knows
+    void printPlan(Plan plan, List<GoalCause> explained) {
+        PlanOutline outline = PlanOutline.of(plan, out.isVerbose());
         out.paragraph();
         out.line(Style.BOLD, "Plan to meet the goals");
-        plan.summary().ifPresent(out::line);
-        for (int i = 0; i < plan.steps().size(); i++) {
-            out.field("%3d. ".formatted(i + 1), plan.steps().get(i).description());
-            plan.steps().get(i).lines().forEach(line -> out.field(INDENT, line.text()));
+        print("", outline.opening());
+        for (PlanOutline.Section section : outline.sections()) {
+            PlanStep step = section.step();
+            String number = outline.sections().size() == 1 ? "" : "%2d. ".formatted(section.number());
+            String indent = " ".repeat(number.length());
+            if (out.isVerbose() || step.cure().isEmpty() || !step.isOnlyFor(explained)) {
+                out.field(number, step.description());
+                number = indent;
+            }
+            print(number, section.lines().subList(0, 1));
+            print(indent, section.lines().subList(1, section.lines().size()));
         }
-        if (!plan.advice().isEmpty()) {
-            out.line(Style.DIM, "Apply it with quorate fix --ask.");
-        }
+        print("", outline.closing());
     }
 
     /// Prints what the applied steps need only because the rest of their plan was not applied.
     ///
     /// @param shown the steps as the user has read them
     public void printDifference(Plan applied, List<PlanStep> shown) {
-        List<Proposal.Line> known = shown.stream().flatMap(step -> step.lines().stream()).toList();
-        List<Proposal.Line> changes = applied.steps().stream().flatMap(step -> step.lines().stream())
-                .filter(line -> line.role() == Proposal.Role.CHANGE || line.role() == Proposal.Role.WARNING)
-                .filter(line -> !known.contains(line)).toList();
+        List<Line> known = shown.stream().flatMap(step -> step.lines().stream()).toList();
+        List<Line> changes = applied.steps().stream().flatMap(step -> step.lines().stream())
+                .filter(line -> Set.of(Role.CHANGE, Role.WARNING, Role.RISK).contains(line.role()) && !known.contains(line)).toList();
         if (!changes.isEmpty()) {
             out.paragraph();
             out.line("You applied only a part of the plan, so these changes differ from its text:");
-            changes.forEach(line -> out.field(INDENT, line.text()));
+            print(INDENT, changes);
         }
     }
 
@@ -54,11 +53,29 @@ public record AdviceText(TextOutput out) {
     public void printChoice(String rule, PlanStep step) {
         out.paragraph();
         out.line(rule + " " + step.description());
-        String number = "  1  ";
-        for (Proposal.Line line : step.lines()) {
-            boolean isChoice = step.cure().isPresent() && (line.role() == Proposal.Role.PURCHASE || line.role() == Proposal.Role.CHANGE);
-            out.field(isChoice ? number : INDENT, line.text());
-            number = isChoice ? INDENT : number;
+        List<Line> lines = step.lines(out.isVerbose());
+        int first = Role.QUESTION.among(lines).size();
+        print(INDENT, lines.subList(0, first));
+        print(step.cure().isPresent() ? "  1  " : INDENT, lines.subList(first, first + 1));
+        print(INDENT, lines.subList(first + 1, lines.size()));
+    }
+
+    private void print(String indent, List<Line> lines) {
+        lines.stream().filter(line -> line.role().isSentence()).forEach(line -> entry(indent, line.text()));
+        for (List<Line> work : Groups.of(Role.WORK.among(lines), Line::label)) {
+            String prefix = indent + work.getFirst().label() + ": ";
+            for (Line line : work) {
+                out.field(prefix + (work.size() == 1 ? "" : "- "), line.value());
+                prefix = " ".repeat(prefix.length());
+            }
         }
+        TextTable assumed = new TextTable("ASSUMED", "VALUE").indented(indent);
+        Role.ASSUMED.among(lines).forEach(line -> assumed.row(line.label(), line.value()));
+        assumed.print(out);
+    }
+
+    /// Further lines are indented, so that each entry is easy to find.
+    private void entry(String prefix, String text) {
+        out.hanging(prefix, prefix.length() + 2, text, Style.PLAIN);
     }
 }

@@ -32,14 +32,14 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     private record Pattern(Optional<Term> kind, boolean quorate, int unfenceable, int lost) {
     }
 
-    void print(List<Failure> singles) {
+    void print(String heading, List<Failure> singles) {
         List<Failure> harmful = singles.stream().filter(failure -> !failure.isHarmless())
                 .sorted(Comparator.comparing(Failure::quorate)
                         .thenComparingInt(failure -> -failure.down().size() - failure.unfenceable().size()))
                 .toList();
         Collection<List<Failure>> rows =
                 grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost(), failure.down()));
-        TextTable table = new TextTable("FAILURE", "QUORUM",
+        TextTable table = new TextTable(heading, "QUORUM",
                 harmful.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "STOPPED RESOURCES" : "RESOURCES DOWN");
         for (List<List<Failure>> alike : grouped(rows, row -> pattern(row.getFirst()))) {
             if (alike.size() > MOST_ALIKE && !out.isVerbose()) {

@@ -16,6 +16,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -25,7 +26,6 @@ import org.quorate.text.Sentence;
 final class FencingReport {
 
     private static final int NAMED = 6;
-    private static final int MOST_LIMITS = 4;
 
     private final Facts facts;
     private final Fenceability fencing;
@@ -50,11 +50,8 @@ final class FencingReport {
         lines.add(Sentence.capitalised(fencing.headline()) + condition.map(", "::concat).orElse("") + ".");
         fencing.exception().filter(clause -> !condition.equals(Optional.of(clause)))
                 .ifPresent(clause -> lines.add("Fencing works " + clause + "."));
-        List<String> limits = limits();
-        int shown = isVerbose || limits.size() <= MOST_LIMITS + 1 ? limits.size() : MOST_LIMITS;
-        lines.addAll(limits.subList(0, shown));
-        if (shown < limits.size()) {
-            lines.add("Use --verbose to list %d more limits.".formatted(limits.size() - shown));
+        if (isVerbose || !fencing.namesItsOnlyCondition()) {
+            lines.addAll(limits(isVerbose));
         }
         fencing.missingFact().ifPresent(lines::add);
         fencing.guests().ifPresent(lines::add);
@@ -62,7 +59,7 @@ final class FencingReport {
     }
 
     /// @param verdict empty if SBD on the remote node is the only condition
-    private record Limit(String method, Optional<String> verdict, boolean needsNodeDown) {
+    private record Limit(String method, Optional<String> verdict, boolean needsNodeDown, List<Verdict.Cause> causes) {
 
         private static final Set<Verdict.Cause> OF_SBD = Set.of(Verdict.Cause.NEEDS_SBD_THERE, Verdict.Cause.NEEDS_NODE_DOWN);
 
@@ -70,7 +67,8 @@ final class FencingReport {
             boolean needsSbd = way.verdict().reasons().stream().allMatch(reason -> OF_SBD.contains(reason.cause()));
             return new Limit(way.level().map(level -> "Level " + level.index()).orElseGet(() -> "Device " + devices(way)),
                     needsSbd ? Optional.empty() : Optional.of(predicate(way.verdict())),
-                    needsSbd && way.verdict().has(Verdict.Cause.NEEDS_NODE_DOWN));
+                    needsSbd && way.verdict().has(Verdict.Cause.NEEDS_NODE_DOWN),
+                    way.verdict().reasons().stream().map(Verdict.Reason::cause).toList());
         }
 
         private static String predicate(Verdict verdict) {
@@ -85,12 +83,22 @@ final class FencingReport {
         }
     }
 
-    private List<String> limits() {
+    /// Of several limits with the same kinds of cause, only the first is explained.
+    private List<String> limits(boolean isVerbose) {
         Map<Limit, List<String>> limits = new LinkedHashMap<>();
         fencing.nodes().forEach(node -> node.levels().stream()
                 .filter(way -> way.verdict().kind() == Verdict.Kind.CONDITIONAL || !way.verdict().isPossible())
                 .forEach(way -> limits.computeIfAbsent(Limit.of(way), _ -> new ArrayList<>()).add(node.node().name())));
-        return limits.entrySet().stream().map(each -> each.getKey().text(each.getValue())).toList();
+        List<String> lines = new ArrayList<>();
+        for (List<Map.Entry<Limit, List<String>>> alike : Groups.of(List.copyOf(limits.entrySet()), each -> each.getKey().causes())) {
+            int explained = isVerbose || alike.size() <= 2 ? alike.size() : 1;
+            alike.subList(0, explained).forEach(each -> lines.add(each.getKey().text(each.getValue())));
+            List<String> others = alike.stream().skip(explained).flatMap(each -> each.getValue().stream()).distinct().toList();
+            if (!others.isEmpty()) {
+                lines.add("Fencing of %s has a similar limit.".formatted(Ranges.of(others)));
+            }
+        }
+        return lines;
     }
 
     /// A line for each way to fence a node, one below the other; a line for the guest nodes that are fenced alike.

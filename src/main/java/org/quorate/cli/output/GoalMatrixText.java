@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.AlikeConditions;
@@ -24,25 +23,27 @@ import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// Prints the verdict on the goals, the table of services and kinds of failure, and the causes of missed goals.
-record GoalMatrixText(Facts facts, GoalMatrix matrix, Advisor advisor, TextOutput out) {
+record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
 
     private static final int MOST_ROWS = 8;
 
-    void print() {
+    /// Returns the causes that it has printed.
+    List<GoalCause> print() {
         if (matrix.cells().isEmpty()) {
-            return;
+            return List.of();
         }
         out.line(style(), matrix.headline() + ".");
         new GoalMatrixTable(facts, matrix, out).print();
         out.paragraph();
-        printMisses();
+        List<GoalCause> causes = printCauses();
+        printDoubts();
         printUncertainRecoveries();
         printManualSteps();
         printFencingAfterCrash();
         printSlowest();
         matrix.timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
-        new AdviceText(out).printPlan(advisor, matrix);
         out.paragraph();
+        return causes;
     }
 
     private Style style() {
@@ -53,13 +54,17 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, Advisor advisor, TextOutpu
         }).orElse(Style.BOLD);
     }
 
-    private void printMisses() {
+    private List<GoalCause> printCauses() {
         List<GoalCause> causes = GoalCause.of(facts, matrix.misses().stream().filter(GoalMiss::isOpen).toList());
         int shown = out.isVerbose() ? causes.size() : Math.min(causes.size(), MOST_ROWS);
-        causes.subList(0, shown).forEach(cause -> out.field("Not met: ", cause.title() + "."));
+        causes.subList(0, shown).forEach(cause -> out.field("Not met: ", cause.description()));
         if (shown < causes.size()) {
             out.line(Style.DIM, "Use --verbose to list %s.".formatted(Count.of(causes.size() - shown, "more cause")));
         }
+        return causes.subList(0, shown);
+    }
+
+    private void printDoubts() {
         matrix.scenarios().stream().filter(each -> each.verdict() != GoalVerdict.MET)
                 .forEach(each -> out.line("Scenario \"%s\": %s.".formatted(each.scenario().name(), each.verdict().text())));
         AlikeConditions.openIn(matrix.cells()).forEach(alike -> out.field("Met if:  ", alike.clause() + "."));

@@ -32,6 +32,10 @@ record LastingFaultsReport(LastingFaults faults) {
         faults.stops().forEach(stops -> out.line(line(stops, out.isVerbose(), out.width())));
     }
 
+    boolean affectsOtherServices() {
+        return !faults.starts().isEmpty() || faults.stops().stream().anyMatch(stops -> stops.most() > 0);
+    }
+
     private void printStarts(TextOutput out) {
         if (faults.starts().isEmpty()) {
             out.line("A resource that cannot start again stops no other service.");

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.advice.Advisor;
+import org.quorate.advice.Plan;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.lasting.LastingFaults;
 import org.quorate.simulate.sweep.NodeReturn;
@@ -56,13 +58,32 @@ public final class SweepReport {
     /// @param goals the matrix, which always begins with a fresh start
     public void text(SweepResult result, GoalMatrix goals, Advisor advisor, TextOutput output) {
         TextOutput out = output.narrowed(WIDTH);
-        if (caveats.refusal().isEmpty()) {
-            new GoalMatrixText(facts.withoutStatus(), goals, advisor, out).print();
-            if (StartState.of(facts).isImported() && !goals.cells().isEmpty()) {
-                out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
-            }
+        List<GoalCause> causes = caveats.refusal().isEmpty() ? new GoalMatrixText(facts.withoutStatus(), goals, out).print() : List.of();
+        boolean isImported = caveats.refusal().isEmpty() && StartState.of(facts).isImported();
+        if (isImported && !goals.cells().isEmpty()) {
+            out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
         }
-        new SweepText(facts, whatIf, result, goals, out).print(caveats, sizing, pinged, returns, headroom, lasting);
+        List<GoalCause> explained = isImported || out.isVerbose() ? List.of() : causes;
+        boolean hasDetails = new SweepText(facts, whatIf, result, goals, explained, out).print(caveats, sizing, pinged, returns, headroom, lasting);
+        boolean hasAdvice = !causes.isEmpty() && printPlan(advisor, causes, out);
+        if (hasAdvice) {
+            out.line(Style.DIM, "Apply it with quorate fix --ask." + (hasDetails ? " Use --verbose for each step and failure." : ""));
+        } else if (hasDetails) {
+            out.paragraph();
+            out.line(Style.DIM, "Use --verbose for the worst failures, fencing levels, sizes and probe counts.");
+        }
+    }
+
+    /// Returns whether there is something to apply.
+    private static boolean printPlan(Advisor advisor, List<GoalCause> causes, TextOutput out) {
+        if (!advisor.isQuick()) {
+            out.paragraph();
+            out.line(Style.DIM, "Run quorate fix --ask to see how this large design can meet its goals.");
+            return false;
+        }
+        Plan plan = advisor.forGoals();
+        new AdviceText(out).printPlan(plan, causes);
+        return !plan.advice().isEmpty();
     }
 
     /// @param restarts has the columns for returns and cold starts, if they were requested

@@ -1,6 +1,8 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -43,8 +46,12 @@ final class SweepText {
     private final List<Failure> singles;
     /// The cluster restarts a VM that crashes, so the lasting loss of one is no single point of failure.
     private final List<Failure> destroyedVms;
+    /// The services that miss a goal for a cause that is already printed, by the failure.
+    private final Map<List<Part>, Set<String>> explained = new HashMap<>();
 
-    SweepText(Facts facts, WhatIf whatIf, SweepResult result, GoalMatrix goals, TextOutput out) {
+    SweepText(Facts facts, WhatIf whatIf, SweepResult result, GoalMatrix goals, List<GoalCause> printed, TextOutput out) {
+        printed.stream().flatMap(cause -> cause.misses().stream()).filter(miss -> miss.trial().effect().isDown())
+                .forEach(miss -> explained.computeIfAbsent(miss.trial().failure().parts(), _ -> new HashSet<>()).add(miss.service().name()));
         this.goals = goals;
         this.facts = facts;
         this.whatIf = whatIf;
@@ -55,11 +62,13 @@ final class SweepText {
         destroyedVms = all.stream().filter(failure -> facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
     }
 
+    /// Returns whether `--verbose` would print more.
+    ///
     /// @param returns empty if they were not simulated
-    void print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom,
+    boolean print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom,
             LastingFaultsReport lasting) {
         if (caveats.printOpening(out)) {
-            return;
+            return false;
         }
         CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);
         FencingReport fencing = new FencingReport(facts);
@@ -70,12 +79,18 @@ final class SweepText {
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
         List<String> elsewhere = harmfulElsewhere();
-        boolean isHarmless = elsewhere.isEmpty() && singles.stream().allMatch(Failure::isHarmless);
-        out.line(!isHarmless ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict(elsewhere));
+        boolean isHarmless = elsewhere.isEmpty() && explained.isEmpty() && singles.stream().allMatch(Failure::isHarmless);
+        // The causes of missed goals and the table name all that the verdict would only count.
+        boolean isRepetition = !explained.isEmpty() && elsewhere.isEmpty() && Services.of(facts).unmanaged().isEmpty();
+        if (!isRepetition) {
+            out.line(!isHarmless ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict(elsewhere));
+        }
         if (result.tried() > singles.size() + destroyedVms.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        printFailovers(failovers);
+        if (explained.isEmpty()) {
+            printFailovers(failovers);
+        }
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -85,7 +100,9 @@ final class SweepText {
         assumptions.forEach(text -> Caveats.assume(out, text));
         caveats.printWarnings(out);
         out.paragraph();
-        new FailureTable(facts, whatIf.words(), result.services().keySet(), out).print(singles);
+        List<Failure> others = singles.stream().filter(failure -> !isExplained(failure)).toList();
+        new FailureTable(facts, whatIf.words(), result.services().keySet(), out)
+                .print(others.size() < singles.size() ? "OTHER FAILURE" : "FAILURE", others);
         printDestroyedVms();
         out.paragraph();
         cuts.print();
@@ -94,7 +111,9 @@ final class SweepText {
         interrupting.forEach(each -> table.row(each.node(), some(each.interrupted())));
         table.print(out);
         out.paragraph();
-        lasting.text(out);
+        if (explained.isEmpty() || lasting.affectsOtherServices()) {
+            lasting.text(out);
+        }
         out.paragraph();
         out.field("Quorum:   ", quorum.summary());
         field("Fencing:  ", fencing.summary(out.isVerbose()));
@@ -110,10 +129,13 @@ final class SweepText {
             quorum.printTable(out);
             fencing.printTable(out);
             caveats.printFooter(out, List.of(tried()));
-        } else if (!singles.isEmpty()) {
-            out.paragraph();
-            out.line(Style.DIM, "Use --verbose for the worst failures, fencing levels, sizes and probe counts.");
         }
+        return !out.isVerbose() && !singles.isEmpty();
+    }
+
+    private boolean isExplained(Failure failure) {
+        Set<String> services = explained.get(failure.failed());
+        return services != null && failure.down().stream().filter(Services.of(facts).names()::contains).allMatch(services::contains);
     }
 
     /// Explains why the total, which JSON has as `tried`, exceeds the number of single failures in the verdict.
@@ -146,6 +168,7 @@ final class SweepText {
                 .filter(trial -> trial.effect().isDown() && trial.effect().state() != ServiceEffect.State.TWO_WRITERS
                         && trial.effect().state() != ServiceEffect.State.OVERLOADED)
                 .map(GoalTrial::failure).filter(failure -> failure.events().size() == 1 && !counted.contains(failure.parts()))
+                .filter(failure -> !explained.containsKey(failure.parts()))
                 .map(GoalFailure::name).distinct().toList();
     }
 

@@ -20,6 +20,7 @@ public final class TextTable {
     private final List<Row> rows = new ArrayList<>();
     private final Map<Integer, String> notes = new HashMap<>();
     private boolean isFirstColumnRight;
+    private String indent = "";
 
     public TextTable(String... headings) {
         row(Style.BOLD, headings);
@@ -28,6 +29,11 @@ public final class TextTable {
     /// Aligns the first column to the right, for numbers.
     public TextTable firstColumnRight() {
         isFirstColumnRight = true;
+        return this;
+    }
+
+    TextTable indented(String spaces) {
+        indent = spaces;
         return this;
     }
 
@@ -65,7 +71,7 @@ public final class TextTable {
     }
 
     private void print(Row row, int[] widths, TextOutput out) {
-        StringBuilder prefix = new StringBuilder();
+        StringBuilder prefix = new StringBuilder(indent);
         for (int column = 0; column < widths.length; column++) {
             String cell = row.cells().get(column);
             if (cell.length() > widths[column]) {

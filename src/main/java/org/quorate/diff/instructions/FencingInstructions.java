@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
@@ -15,14 +14,13 @@ import org.quorate.fencing.FenceDevices;
 import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
-import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// Describes the new ways to fence existing nodes, in place of their devices and levels. The fencing of a new node belongs to that node.
+/// Describes the new ways to fence existing nodes, in place of their devices and levels. [NodeInstructions] names those of new nodes.
 record FencingInstructions(Delta delta) {
 
     private static final String HOST_MAP = "pcmk_host_map";
-    private static final int MOST_NAMES = 4;
+    private static final List<String> DELAYS = List.of("pcmk_delay_base", "pcmk_delay_max");
 
     List<Instruction> all() {
         Map<String, List<Node>> nodesByMeans = new LinkedHashMap<>();
@@ -55,6 +53,7 @@ record FencingInstructions(Delta delta) {
             String how = delta.earlier().fencing().isByWatchdog() ? FenceDevices.WATCHDOG_AGENT : "diskless SBD";
             sentences.add(Instruction.about("Enable watchdog fencing for %s (%s)".formatted(names(watched), how), Delta.elements(watched)));
         }
+        sentences.addAll(ofDelays());
         sentences.addAll(ofOutlets());
         return sentences;
     }
@@ -113,7 +112,18 @@ record FencingInstructions(Delta delta) {
         if (!hasAllMembers) {
             return Ranges.sorted(named);
         }
-        return Names.listed(Stream.concat(Stream.of("all cluster nodes"), named.stream()).toList(), MOST_NAMES);
+        return "all cluster nodes" + (named.isEmpty() ? "" : " and " + Ranges.sorted(named));
+    }
+
+    /// The delay of a new device decides which node survives a split.
+    private List<Instruction> ofDelays() {
+        Sentences sentences = new Sentences();
+        for (Primitive device : delta.added(Primitive.class)) {
+            for (String delay : DELAYS) {
+                device.parameter(delay).ifPresent(value -> sentences.add("Delay fencing with %s=%s on".formatted(delay, value), device, ""));
+            }
+        }
+        return sentences.cover(delta, Delta::names);
     }
 
     private List<Instruction> ofOutlets() {

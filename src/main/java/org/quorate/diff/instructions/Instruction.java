@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.export.change.HardwareChange;
 import org.quorate.export.change.HardwareChange.Added;
+import org.quorate.export.change.HardwareChange.Unconfirmed;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.ElementIds;
+import org.quorate.model.PlaceTree;
 
 /// One imperative, with the objects that it is about.
 ///
@@ -50,6 +53,22 @@ record Instruction(String text, Set<ElementId> subjects, boolean isAddition, Set
 
     String sentences() {
         return step.map(ManualStep::text).orElse(text + ".");
+    }
+
+    /// Keeps the procedure only if it has an outage, or if the work may be done already.
+    String brief() {
+        boolean causesOutage = step.flatMap(ManualStep::hardware).filter(ManualStep.Hardware::causesOutage).isPresent();
+        return causesOutage || isAddition || hardware().anyMatch(Unconfirmed.class::isInstance) ? sentences() : text + ".";
+    }
+
+    Stream<HardwareChange> hardware() {
+        return step.flatMap(ManualStep::hardware).stream().flatMap(work -> work.changes().stream());
+    }
+
+    /// Whether it puts new objects into places, and has nothing to add.
+    boolean isPlainInstallation() {
+        return step.isPresent() && sentences().equals(text + ".")
+                && hardware().allMatch(change -> change instanceof Added && PlaceTree.place(change.object()).isPresent());
     }
 
     private static Set<ElementId> ids(Collection<? extends Element> elements) {

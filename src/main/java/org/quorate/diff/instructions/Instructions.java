@@ -7,12 +7,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.diff.ScriptedChange;
 import org.quorate.export.change.Differences;
+import org.quorate.export.change.HardwareChange;
 import org.quorate.export.pcs.HardwareSteps;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.PlaceTree;
+import org.quorate.model.Topology;
 import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.text.Groups;
+import org.quorate.text.Ranges;
 
 /// The difference between two designs: the manual steps of its change script, and short imperatives for what the script itself does.
 public final class Instructions {
@@ -90,6 +97,31 @@ public final class Instructions {
     /// Returns the changes to hardware and cluster in full.
     public List<String> changes() {
         return of(Topic::isChange).map(Instruction::sentences).toList();
+    }
+
+    /// Returns the [#changes] without the procedures that interrupt nothing. Several new devices are one entry, without their cables.
+    public List<String> overview(Facts after) {
+        List<Instruction> changes = of(Topic::isChange).toList();
+        List<Instruction> installations = changes.stream().filter(Instruction::isPlainInstallation).toList();
+        List<String> sentences = new ArrayList<>();
+        for (Instruction change : changes) {
+            if (installations.size() < 2 || !installations.contains(change)) {
+                sentences.add(change.brief());
+            } else if (change.equals(installations.getFirst())) {
+                sentences.add(installing(installations, after.topology()));
+            }
+        }
+        return sentences;
+    }
+
+    private static String installing(List<Instruction> installations, Topology after) {
+        List<Element> added = installations.stream().flatMap(Instruction::hardware).map(HardwareChange::object).toList();
+        List<String> phrases = new ArrayList<>();
+        for (List<Element> together : Groups.of(added, PlaceTree::place)) {
+            Element place = after.find(PlaceTree.place(together.getFirst()).orElseThrow()).orElseThrow();
+            phrases.add(Ranges.all(together.stream().map(Element::name).toList()) + " in " + place.name());
+        }
+        return "Add %s.".formatted(String.join("; ", phrases));
     }
 
     /// Returns those of the [#changes] that the script makes.

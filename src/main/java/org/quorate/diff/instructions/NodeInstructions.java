@@ -3,11 +3,13 @@ package org.quorate.diff.instructions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Links;
 import org.quorate.analysis.Node;
 import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.text.Names;
 
 /// Describes new nodes, the quorum device and new Corosync links.
 record NodeInstructions(Delta delta) {
@@ -16,7 +18,7 @@ record NodeInstructions(Delta delta) {
         List<Instruction> sentences = new ArrayList<>();
         for (Node node : delta.addedNodes()) {
             String machine = node.machine().map(delta::name).filter(name -> !name.equals(node.name())).map(" on "::concat).orElse("");
-            sentences.add(Instruction.adding("Add the %s %s%s".formatted(node.kind().term(), node.name(), machine),
+            sentences.add(Instruction.adding("Add the %s %s%s%s".formatted(node.kind().term(), node.name(), machine, fencing(node)),
                     delta.after().find(node.element()).stream().toList()));
             delta.cover(node.element());
             delta.after().named(RemoteNodeEntry.class, node.name()).map(RemoteNodeEntry::id).ifPresent(delta::cover);
@@ -28,6 +30,11 @@ record NodeInstructions(Delta delta) {
             sentences.add(Instruction.ofCluster("Add Corosync link " + number + network));
         }
         return sentences;
+    }
+
+    private String fencing(Node node) {
+        List<String> devices = delta.later().fencing().devicesFor(node).stream().map(FenceDevice::name).toList();
+        return devices.isEmpty() || node.kind() == Node.Kind.GUEST ? "" : ", fenced by " + Names.listed(devices);
     }
 
     private Optional<Instruction> ofQuorumDevice(QuorumDevice device) {

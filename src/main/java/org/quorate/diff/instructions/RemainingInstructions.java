@@ -63,8 +63,12 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
 
     /// Names every object that differs, for a difference that has no better description.
     List<Instruction> ofAnyObject() {
-        return changes.isEmpty() ? List.of(Instruction.ofCluster("Update the design"))
-                : changes.stream().map(RemainingInstructions::general).toList();
+        List<Instruction> sentences = new ArrayList<>();
+        for (ObjectChange change : changes) {
+            boolean isCorosync = change.key().type() == Type.COROSYNC && !change.values().isEmpty();
+            sentences.addAll(isCorosync ? inCorosyncConf(change.values()) : List.of(general(change)));
+        }
+        return sentences.isEmpty() ? List.of(Instruction.ofCluster("Update the design")) : sentences;
     }
 
     private Stream<ObjectChange> open() {
@@ -249,8 +253,7 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
         List<ValueChange> removed = values.stream().filter(value -> value.after().isEmpty()).toList();
         List<String> sentences = new ArrayList<>();
         if (!set.isEmpty()) {
-            sentences.add("Set %s %s".formatted(Names.listed(set.stream().map(RemainingInstructions::assignment).toList(), MOST_VALUES),
-                    target));
+            sentences.add("Set %s %s".formatted(Names.listed(set.stream().map(RemainingInstructions::assignment).toList()), target));
         }
         if (!removed.isEmpty()) {
             sentences.add("Remove %s %s".formatted(optionNames(removed), origin));
@@ -272,7 +275,10 @@ record RemainingInstructions(Delta delta, List<ObjectChange> changes) {
 
     /// Nodes, links and the quorum device have instructions of their own.
     private List<Instruction> ofCorosync() {
-        List<ValueChange> values = ValueChange.between(options(delta.before()), options(delta.after()));
+        return inCorosyncConf(ValueChange.between(options(delta.before()), options(delta.after())));
+    }
+
+    private static List<Instruction> inCorosyncConf(List<ValueChange> values) {
         return ofValues(values, "in corosync.conf", "from corosync.conf").stream().map(Instruction::ofCluster).toList();
     }
 

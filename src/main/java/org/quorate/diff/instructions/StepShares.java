@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.quorate.diff.instructions.Instructions.Entry;
 import org.quorate.export.pcs.ManualStep;
+import org.quorate.export.pcs.Procedure;
 
 /// Divides the instructions for a whole plan among its steps.
 ///
@@ -43,14 +44,19 @@ record StepShares(Instructions whole, List<Instructions> steps) {
         return result;
     }
 
-    /// A stop of the cluster stays in one piece. Work that no single step words alike needs all changes.
+    /// Work that no single step has needs all changes.
     private int lastNeed(Instruction work) {
-        return stepsWith(Topic.MANUAL_WORK::equals, own -> isOfStop(work) ? isOfStop(own) : own.text().equals(work.text())).max()
-                .orElse(steps.size() - 1);
+        Object purpose = purpose(work);
+        return stepsWith(Topic.MANUAL_WORK::equals, own -> purpose(own).equals(purpose)).max().orElse(steps.size() - 1);
     }
 
-    private static boolean isOfStop(Instruction work) {
-        return work.step().filter(ManualStep::isOfStop).isPresent();
+    /// Returns equal values for the steps of one procedure, and for the other work on one object.
+    private static Object purpose(Instruction work) {
+        ManualStep step = work.step().orElseThrow();
+        if (step.isOfStop()) {
+            return Procedure.Kind.CLUSTER_STOP;
+        }
+        return step.procedure().<Object>map(Procedure::kind).orElse(step.element());
     }
 
     private int origin(Entry entry) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
@@ -25,6 +26,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -72,10 +74,12 @@ final class HardwareTurnover {
             }
         }
         Set<ElementId> added = withReferences(needed, after, before);
+        Predicate<ElementId> isNew = id -> added.contains(id) && !described.contains(id);
         // A VM without a storage may have a local disk, so its storage can be new.
         Set<ElementId> existing = withReferences(fillers.stream().filter(each -> !(each instanceof SharedStorage)).toList(), after, before);
         for (PhysicalElement element : match.unmatched(after, before)) {
-            if (added.contains(element.id()) && !described.contains(element.id())) {
+            boolean joinsNewSite = element instanceof SiteLink link && Stream.of(link.from(), link.to()).anyMatch(isNew);
+            if (isNew.test(element.id()) || joinsNewSite) {
                 installed.add(element);
             } else if (describesRoom && !existing.contains(element.id())) {
                 unconfirmed.add(element);

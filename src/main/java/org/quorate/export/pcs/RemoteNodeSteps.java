@@ -137,11 +137,12 @@ final class RemoteNodeSteps {
         boolean canAnswer = daemon.isEnabled() && !isStoppedVm;
         String check = canAnswer ? "push first checks that %s answers.".formatted(daemon.address())
                 : "push cannot check this, because the node is disabled or its VM does not run yet.";
-        String harm = daemon.isGuest() ? "Otherwise Pacemaker restarts the VM." : "Otherwise Pacemaker may fence the host.";
+        String harm = daemon.isGuest() ? "restarts the VM" : "may fence the host";
         return ManualStep.before("On %s, install this cluster's %s, %sopen TCP port %s, and enable and start pacemaker_remote. %s %s%s"
-                .formatted(daemon.node(), KEY + " (or certificates, if it uses them)", port, daemon.port(), harm, check,
+                .formatted(daemon.node(), KEY + " (or certificates, if it uses them)", port, daemon.port(),
+                        "Otherwise Pacemaker %s.".formatted(harm), check,
                         isStoppedVm ? " Then shut down the VM, because the cluster must start it." : ""))
-                .cautioning(harm);
+                .cautioning("Until pacemaker_remote runs on a new node, Pacemaker %s.".formatted(harm));
     }
 
     /// Pacemaker neither stops nor restarts what is unmanaged, so the connection would stay at its old address and port.

@@ -98,7 +98,7 @@ record SbdPreparation(Facts before, Facts after) {
         if (!nodes.isEmpty() && after.software().isOfFamily("rhel").orElse(true)) {
             add(steps, nodes.stream().filter(node -> virtual.contains(node) || remote.contains(node)).toList(),
                     "On RHEL, confirm that Red Hat supports SBD on %s (article 2800691): it restricts software watchdogs.",
-                    "Red Hat may not support it on %s.");
+                    "Red Hat may not support SBD on %s.");
         }
         add(steps, virtual.stream().filter(this::isOnVmware).toList(),
                 "Check that SBD suits %s: VMware's watchdog needs vSphere 7, and can be late while a VM is paused or migrates.",

@@ -25,9 +25,14 @@ public record WorkItem(List<ManualStep> steps) {
         return steps.getFirst().procedure();
     }
 
-    /// Returns the title of the procedure with the cautions of its steps, or the text of the single step.
+    /// Returns the title of the procedure as a sentence, or the text of the single step.
+    public String title() {
+        return procedure().map(procedure -> procedure.title() + ".").orElse(steps.getFirst().text());
+    }
+
+    /// Returns the [#title] with the cautions of the steps.
     public String summary() {
         String cautions = steps.stream().flatMap(step -> step.caution().stream()).distinct().map(" "::concat).collect(Collectors.joining());
-        return procedure().map(procedure -> procedure.title() + "." + cautions).orElse(steps.getFirst().text());
+        return title() + cautions;
     }
 }

@@ -16,7 +16,7 @@ import org.quorate.simulate.whatif.impact.ServiceEffect;
 /// @param service     in a cell that misses no goal, this can be an equivalent service
 /// @param preparation the events that lead to the resting place and take a node out of service, one for each step,
 ///                    in the words of `simulate`
-/// @param condition   the same for people, such as ` after app is moved to n3`; empty without preparation
+/// @param condition   the same for people, such as ` while app is active on n3`; empty without preparation
 public record GoalTrial(String service, List<String> preparation, String condition, GoalFailure failure, ServiceEffect effect) {
 
     /// Orders trials from the mildest to the worst. Among equals, the shortest replay is last.

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Kind;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -80,6 +81,15 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
             return unconfirmed.size() == nodes.size() ? Optional.empty() : Optional.of("unknown for " + Names.listed(unconfirmed, 2));
         }
         return NodeFenceability.condition(nodes);
+    }
+
+    /// Whether the [#condition] names all that limits a fence device or level.
+    public boolean namesItsOnlyCondition() {
+        List<Verdict> limited = nodes.stream().flatMap(node -> node.levels().stream()).map(FencingMatrix.Way::verdict)
+                .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL || !verdict.isPossible()).toList();
+        List<String> reasons = limited.stream().flatMap(verdict -> verdict.reasons().stream())
+                .filter(reason -> reason.cause().kind() == Verdict.Kind.CONDITIONAL).map(Verdict.Reason::text).distinct().toList();
+        return limited.size() == 1 && reasons.size() == 1 && condition().equals(Optional.of("if " + reasons.getFirst()));
     }
 
     /// Returns the words on the further failures that prevent fencing: `unless the BMC or rack fails too`.

@@ -46,7 +46,7 @@ class FailureTableTest {
                 RACKS.stream().map(rack -> new SweepResult.Failure(List.of(new Event.Fail(Part.of(Designs.id(rack)))),
                         true, unfenced.apply(rack), List.of(), Map.of(), Map.of())).toList();
         new FailureTable(facts, WhatIf.of(facts).words(), Set.of(), new Streams(InputStream.nullInputStream(), out, out, false).text())
-                .print(failures);
+                .print("FAILURE", failures);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -39,6 +39,7 @@ import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
+import org.quorate.app.widget.finding.Remarks;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.KnownFacts;
@@ -237,8 +238,8 @@ public final class CompareMode implements Mode {
         Version imported = new Version(name + ", imported", () -> Opened.fresh(merged, List.of()));
         offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
         view.ask(Optional.of(new CompareView.Question(
-                "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.", remarks,
-                "Import", "mdi2i-import", this::takeOver)));
+                "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.",
+                new Remarks(remarks), "Import", "mdi2i-import", this::takeOver)));
         lists.forEach(list -> list.decide(offer.map(Offer::decisions)));
         versions.add(imported);
         compare(versions.screen(), imported);
@@ -246,7 +247,7 @@ public final class CompareMode implements Mode {
     }
 
     /// Shows what an edit would change, and commits all of it as one step when the user agrees.
-    public void propose(Edit edit, List<String> remarks) {
+    public void propose(Edit edit, Remarks remarks) {
         leave();
         Design changed = edit.apply(session.design());
         Version proposed = new Version("changed design", () -> Opened.fresh(changed, List.of()));

@@ -21,14 +21,18 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedButton;
+import org.quorate.advice.Proposal;
 import org.quorate.app.mode.compare.ComparedDrawings.Look;
 import org.quorate.app.shell.ViewFoot;
 import org.quorate.app.view.canvas.Lens;
 import org.quorate.app.view.canvas.ZoomButtons;
 import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.FoldedNote;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.PendingMark;
+import org.quorate.app.widget.finding.PlanLabels;
+import org.quorate.app.widget.finding.Remarks;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.drawing.state.Difference;
 import org.quorate.export.change.ObjectChange;
@@ -52,6 +56,7 @@ final class CompareView extends BorderPane {
     private final ScriptPane script;
     private final Requests requests;
     private final HBox question = new HBox();
+    private final VBox details = new VBox();
 
     /// What the view asks for.
     ///
@@ -81,7 +86,7 @@ final class CompareView extends BorderPane {
         script.openProperty().subscribe(_ -> share());
         question.setId("compare-question");
         question.getStyleClass().addAll("notice-bar", "compare-question");
-        setTop(new VBox(head(requests.leave()), question));
+        setTop(new VBox(head(requests.leave()), question, details));
         ask(Optional.empty());
         setCenter(split);
         pending.apply(split);
@@ -102,18 +107,21 @@ final class CompareView extends BorderPane {
     ///
     /// @param remarks what has to be known for it
     /// @param yes     runs when the user agrees
-    record Question(String text, List<String> remarks, String verb, String icon, Runnable yes) {
+    record Question(String text, Remarks remarks, String verb, String icon, Runnable yes) {
     }
 
     /// Asks above the drawings; nothing: no longer.
     void ask(Optional<Question> asked) {
         question.setVisible(asked.isPresent());
         question.setManaged(asked.isPresent());
+        details.getChildren().clear();
         // The answer applies to the two designs that the question is about.
         before.setDisable(asked.isPresent());
         now.setDisable(asked.isPresent());
         asked.ifPresent(about -> {
-            Label text = Labels.wrapped(about.text() + (about.remarks().isEmpty() ? "" : "\n" + String.join("\n", about.remarks())));
+            List<String> visible = about.remarks().visible();
+            Label text = Labels.wrapped(about.text() + (visible.isEmpty() ? "" : "\n" + String.join("\n", visible)));
+            showDetails(about.remarks().details());
             text.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(text, Priority.ALWAYS);
             Button yes = Buttons.of(about.verb(), about.icon(), about.yes());
@@ -124,6 +132,16 @@ final class CompareView extends BorderPane {
             no.setMinWidth(Region.USE_PREF_SIZE);
             question.getChildren().setAll(text, yes, no);
         });
+    }
+
+    private void showDetails(List<Proposal.Line> lines) {
+        if (!lines.isEmpty()) {
+            VBox text = new VBox(6);
+            text.getChildren().addAll(PlanLabels.of(lines));
+            FoldedNote note = new FoldedNote("plan-details", Icons.of("mdi2h-help-circle-outline", "unknown-icon"), text);
+            note.setTitle(PlanLabels.contents(lines));
+            details.getChildren().add(note);
+        }
     }
 
     private HBox head(Runnable leave) {

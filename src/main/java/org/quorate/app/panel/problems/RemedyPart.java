@@ -11,6 +11,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.quorate.advice.Advice;
 import org.quorate.advice.Plan;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.KeyNames;
@@ -71,7 +72,7 @@ final class RemedyPart extends VBox {
     void show(Plan plan) {
         getChildren().setAll(Labels.wrapped("Advice", "strong"));
         if (isBeyondGoals) {
-            getChildren().add(Labels.wrapped("Your goals do not need this change or its purchases."));
+            getChildren().add(Labels.wrapped(Advice.BEYOND_GOALS));
         }
         getChildren()
                 .addAll(plan.proposals().isEmpty() ? List.of(Labels.wrapped("No simulated failure needs a change.")) : PlanLabels.of(plan));

@@ -2,20 +2,27 @@ package org.quorate.app.widget.finding;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.geometry.VPos;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.quorate.advice.Plan;
-import org.quorate.advice.PlanStep;
-import org.quorate.advice.Proposal;
+import org.quorate.advice.PlanOutline;
+import org.quorate.advice.Proposal.Line;
+import org.quorate.advice.Proposal.Role;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.finding.Severity;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// Shows the advisor's plan as text, in the same way in every view.
 public final class PlanLabels {
-
-    private static final Set<Proposal.Role> ANSWER = Set.of(Proposal.Role.PURCHASE, Proposal.Role.CHANGE, Proposal.Role.WARNING);
 
     private PlanLabels() {
     }
@@ -25,44 +32,98 @@ public final class PlanLabels {
         return Stream.concat(answer(plan).stream(), details(plan).stream()).toList();
     }
 
-    /// Returns what to buy, and the changes without their procedures if the plan has only one step.
+    /// Returns what to buy, the interruption and the risks. A single step adds its changes, unless it is a safe purchase.
     public static List<Node> answer(Plan plan) {
-        List<Node> labels = new ArrayList<>();
-        plan.summary().ifPresent(summary -> labels.add(Labels.wrapped(summary, "strong")));
-        if (plan.steps().size() == 1) {
-            plan.steps().getFirst().lines().stream().filter(line -> ANSWER.contains(line.role()))
-                    .forEach(line -> labels.add(label(new Proposal.Line(line.role(), line.headline()))));
-        }
-        return labels;
+        return of(answerLines(plan));
     }
 
-    /// Returns what [#answer] leaves out.
+    private static List<Line> answerLines(Plan plan) {
+        PlanOutline outline = PlanOutline.of(plan, false);
+        List<Line> lines = new ArrayList<>(outline.opening());
+        if (outline.sections().size() > 1) {
+            lines.add(new Line(Role.DETAIL, "The plan has %d steps.".formatted(outline.sections().size())));
+        } else if (plan.isUnsafe() || Role.PURCHASE.among(lines).isEmpty()) {
+            outline.sections().stream().flatMap(section -> section.lines().stream()).filter(line -> line.role() != Role.DETAIL)
+                    .forEach(lines::add);
+        }
+        return lines;
+    }
+
+    /// Returns what [#answer] leaves out, and a link that replaces it with every cable and command.
     public static List<Node> details(Plan plan) {
-        List<Node> labels = new ArrayList<>();
-        boolean isNumbered = plan.steps().size() > 1;
-        for (int i = 0; i < plan.steps().size(); i++) {
-            PlanStep step = plan.steps().get(i);
-            if (isNumbered) {
-                labels.add(Labels.wrapped((i + 1) + ". " + step.description()));
-            }
-            for (Proposal.Line line : step.lines()) {
-                if (isNumbered || !ANSWER.contains(line.role())) {
-                    labels.add(label(line));
-                } else if (!line.text().equals(line.headline())) {
-                    labels.add(label(new Proposal.Line(Proposal.Role.DETAIL, line.text())));
-                }
-            }
+        VBox text = new VBox(6);
+        text.getChildren().addAll(steps(plan, false));
+        if (plan.steps().stream().anyMatch(step -> !step.lines().equals(step.overview()))) {
+            Hyperlink link = new Hyperlink("Show every cable and command");
+            link.setId("plan-in-full");
+            link.setOnAction(_ -> text.getChildren().setAll(steps(plan, true)));
+            text.getChildren().add(link);
         }
+        return List.of(text);
+    }
+
+    private static List<Node> steps(Plan plan, boolean isFull) {
+        PlanOutline outline = PlanOutline.of(plan, isFull);
+        List<Line> inAnswer = answerLines(plan);
+        boolean isNumbered = outline.sections().size() > 1;
+        List<Node> labels = new ArrayList<>();
+        for (PlanOutline.Section section : outline.sections()) {
+            if (isNumbered) {
+                labels.add(Labels.wrapped(section.number() + ". " + section.step().description()));
+            }
+            labels.addAll(of(section.lines().stream().filter(line -> !inAnswer.contains(line)).toList()));
+        }
+        labels.addAll(of(outline.closing()));
         return labels;
     }
 
-    public static Label label(Proposal.Line line) {
+    /// Shows the manual work as a list, and the assumed values as a table.
+    public static List<Node> of(List<Line> lines) {
+        List<Node> nodes = new ArrayList<>();
+        lines.stream().filter(line -> line.role().isSentence()).forEach(line -> nodes.add(label(line)));
+        for (List<Line> work : Groups.of(Role.WORK.among(lines), Line::label)) {
+            nodes.add(Labels.wrapped(work.getFirst().label(), "strong"));
+            nodes.add(table(work, _ -> "•"));
+        }
+        List<Line> assumed = Role.ASSUMED.among(lines);
+        if (!assumed.isEmpty()) {
+            nodes.add(Labels.wrapped("Assumed values", "strong"));
+            nodes.add(table(assumed, Line::label));
+        }
+        return nodes;
+    }
+
+    /// Returns a title for folded lines, such as `Result, risks and manual work`.
+    public static String contents(List<Line> lines) {
+        List<String> topics = lines.stream().map(line -> switch (line.role()) {
+            case QUESTION -> "conditions";
+            case RISK -> "risks";
+            case EQUIPMENT -> "required equipment";
+            case WORK -> "manual work";
+            case ASSUMED -> "assumed values";
+            default -> "result";
+        }).distinct().toList();
+        return Sentence.capitalised(Names.listed(topics));
+    }
+
+    private static GridPane table(List<Line> rows, Function<Line, String> heading) {
+        GridPane table = new GridPane(8, 4);
+        for (Line row : rows) {
+            Label name = Labels.of(heading.apply(row), "muted");
+            name.setMinWidth(Region.USE_PREF_SIZE);
+            GridPane.setValignment(name, VPos.TOP);
+            table.addRow(table.getRowCount(), name, Labels.wrapped(row.value()));
+        }
+        return table;
+    }
+
+    private static Label label(Line line) {
         Label label = switch (line.role()) {
             case CHANGE, PURCHASE -> Labels.wrapped(line.text(), "strong");
             case DETAIL -> Labels.wrapped(line.text(), "muted");
-            case QUESTION, WARNING -> Labels.wrapped(line.text());
+            default -> Labels.wrapped(line.text());
         };
-        if (line.role() == Proposal.Role.WARNING) {
+        if (line.role() == Role.WARNING) {
             label.setGraphic(Severities.icon(Severity.ERROR, 15));
         }
         return label;

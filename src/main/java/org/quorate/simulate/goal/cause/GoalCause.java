@@ -153,6 +153,11 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
                 effects);
     }
 
+    /// Says what goes wrong and why, and what else this cause affects.
+    public String description() {
+        return title() + ". " + chain.summary() + others().stream().map(" "::concat).collect(Collectors.joining());
+    }
+
     /// Returns sentences that name the services and failures that the title omits.
     public List<String> others() {
         return Stream.concat(otherServices().stream(), otherFailures().stream()).toList();

@@ -21,7 +21,6 @@ import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceEffect;
-import org.quorate.text.Names;
 
 /// Checks whether the VMs fit on the nodes that Pacemaker chooses after the failures of one kind. That depends on names and
 /// sizes, which the search for goals ignores. So this one shares no simulation, and uses no [Shortcuts].
@@ -132,8 +131,7 @@ final class ChosenNodes {
         }
         Map<String, ServiceEffect> effects = context.effects().of(outcome);
         List<String> words = state.steps().stream().map(whatIf.words()::of).toList();
-        List<String> phrases = state.steps().stream().map(whatIf.words()::phrase).toList();
-        String condition = phrases.isEmpty() ? "" : " after " + Names.listed(phrases);
+        String condition = state.clause(whatIf);
         List<Crowding> crowdings = new ArrayList<>();
         for (GoalService service : context.effects().services()) {
             ServiceEffect effect = effects.getOrDefault(service.name(), ServiceEffect.of(ServiceEffect.State.SERVES, service.instances()));

@@ -21,7 +21,6 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.text.Names;
 
 /// Simulates the failures of one kind after one resource has moved, until all moves are tried or the work reaches a limit. If the limit
 /// may be too low, it begins with the nodes to which failures take resources.
@@ -216,8 +215,7 @@ final class MoveSearch {
 
     private void simulate(StableState state, Stream<GoalFailure> chosen) {
         List<String> words = state.steps().stream().map(whatIf.words()::of).toList();
-        List<String> phrases = state.steps().stream().map(whatIf.words()::phrase).toList();
-        String condition = phrases.isEmpty() ? "" : " after " + Names.listed(phrases);
+        String condition = state.clause(whatIf);
         chosen.takeWhile(failure -> spend(failures.work(failure))).gather(Gatherers.windowFixed(AT_ONCE)).forEach(batch -> {
             FencingPlan unchanged = whatIf.plan(state.condition(), List.<Event>of());
             List<Map<String, ServiceEffect>> effects = LongWork.mapInParallel("simulating %s failures".formatted(failures.kind().word()),

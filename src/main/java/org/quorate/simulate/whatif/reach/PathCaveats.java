@@ -113,11 +113,13 @@ public final class PathCaveats {
     private static PathAssumption subjectOf(Route route, PathAssumption assumption) {
         Flow flow = route.flow();
         if (assumption.kind() == Kind.NO_PORT && flow.purpose() == Purpose.CLIENTS && assumption.subject().equals(flow.source().name())) {
-            return new PathAssumption(Kind.NO_PORT, flow.subject());
+            return new PathAssumption(Kind.NO_CLIENT_NETWORK, flow.subject());
         }
-        return assumption.kind() != Kind.NO_PORT || route.paths().stream().anyMatch(path -> path.to().network().isPresent()) ? assumption
-                : new PathAssumption(Kind.NO_PORT,
-                        flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());
+        if (assumption.kind() != Kind.NO_PORT || route.paths().stream().anyMatch(path -> path.to().network().isPresent())) {
+            return assumption;
+        }
+        return flow.purpose() == Purpose.CLIENTS ? new PathAssumption(Kind.NO_CLIENT_NETWORK, flow.subject())
+                : new PathAssumption(Kind.NO_PORT, flow.destinations().getFirst().name());
     }
 
     private static boolean isAtEnd(Route route, Part port) {

@@ -2,6 +2,7 @@ package org.quorate.app.view.goals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -287,6 +288,19 @@ class GoalsViewTest {
         fire("#compare-apply");
         assertThat(window.lookup("#goal-0-network").query().getAccessibleText()).endsWith("goal met");
         assertThat(window.session().steps()).hasSize(1);
+    }
+
+    @Test
+    void thePreviewOfAPlanShowsItsPriceAndFoldsTheRest() throws Exception {
+        show(GoalCases.parsed(Files.readString(Path.of("src/test/resources/cases/drafts/hospital.yaml"))));
+        assertThat(inScene(window.lookup("#goal-fix-preview").query()).getMaxY()).isLessThan(500);
+        fire("#goal-fix-preview");
+        assertThat(window.labels("#compare-question .label").getFirst().lines()).hasSize(3)
+                .contains("Interruption: This change stops the whole cluster.");
+        Node details = window.lookup(".plan-details").query();
+        assertThat(inScene(details).getMaxY() - inScene(window.lookup("#compare-question").query()).getMinY()).isLessThan(130);
+        fire(".plan-details .folded-note-title");
+        assertThat(window.labels(".plan-details .label")).anyMatch(text -> text.contains("Each new SBD disk is overwritten."));
     }
 
     @Test

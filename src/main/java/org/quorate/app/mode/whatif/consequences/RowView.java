@@ -117,7 +117,7 @@ final class RowView {
     private Region prevention(Row.Prevention prevention) {
         List<Node> lines = new ArrayList<>();
         for (Row.Prevention.Hint hint : prevention.hints()) {
-            hint.lines().forEach(line -> lines.add(PlanLabels.label(line)));
+            lines.addAll(PlanLabels.of(hint.lines()));
             hint.element().ifPresent(element -> {
                 Hyperlink link = new Hyperlink("Show in inspector");
                 link.setAccessibleText("Show in inspector: " + hint.sentence());

@@ -120,7 +120,7 @@ public final class ScenarioAdvice {
     private static List<Hint> hints(Plan plan) {
         List<Hint> hints = new ArrayList<>();
         for (PlanStep step : plan.steps()) {
-            List<Line> lines = new ArrayList<>(step.lines());
+            List<Line> lines = new ArrayList<>(step.overview());
             if (plan.steps().size() > 1 || step.cure().isEmpty()) {
                 lines.addFirst(new Line(Role.DETAIL, step.description()));
             }

@@ -21,6 +21,7 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.finding.PlanLabels;
+import org.quorate.app.widget.finding.Remarks;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -35,7 +36,7 @@ public final class RemedyPane extends VBox {
     private final DesignSession session;
     private final Tasks tasks;
     private final Function<Design, Checker> checker;
-    private final BiConsumer<Edit, List<String>> preview;
+    private final BiConsumer<Edit, Remarks> preview;
     private final VBox questions = new VBox();
     private final VBox card = new VBox();
     private final VBox details = new VBox(6);
@@ -45,7 +46,7 @@ public final class RemedyPane extends VBox {
     private Optional<RunningTask> search = Optional.empty();
 
     /// @param preview shows an edit with some remarks, and commits it if the user agrees
-    public RemedyPane(DesignSession session, Tasks tasks, Function<Design, Checker> checker, BiConsumer<Edit, List<String>> preview) {
+    public RemedyPane(DesignSession session, Tasks tasks, Function<Design, Checker> checker, BiConsumer<Edit, Remarks> preview) {
         this.session = session;
         this.tasks = tasks;
         this.checker = checker;
@@ -166,7 +167,7 @@ public final class RemedyPane extends VBox {
     /// A plan for an older design would overwrite the edits since then.
     private void preview(Edit edit, Plan plan) {
         if (isCurrent()) {
-            preview.accept(edit, plan.remarks());
+            preview.accept(edit, Remarks.of(plan));
         } else {
             start();
         }
