@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
