@@ -59,7 +59,9 @@ record ReportedCause(Facts facts, GoalCause cause) {
         return switch (cause.chain().root().kind()) {
             case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss)
                     || (finding.has(Trait.VOTES_FAIL_TOGETHER) && down.containsAll(finding.subjects()));
-            case PATH -> coverage == Coverage.QUORUM && finding.has(Trait.ADVISED) && isDown;
+            // After another kind of failure, only the missed goal names the switches that fail with it.
+            case PATH ->
+                    cause.example().kind() == FailureKind.NETWORK && coverage == Coverage.QUORUM && finding.has(Trait.ADVISED) && isDown;
             case FENCING ->
                     coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
