@@ -146,6 +146,8 @@ class OneStateTest {
                 .isEqualTo("1 node is unclean and cannot be fenced. 1 node is unclean and waits for fencing.");
         assertThat(FoundBanner.of(found, line -> line.length() < 70).state())
                 .isEqualTo("1 node is unclean and cannot be fenced. More in the details.");
+        assertThat(FoundBanner.of(found, line -> !line.startsWith("Next")).state()).as("the second line has no room for it")
+                .contains("app is blocked.");
     }
 
     @Test

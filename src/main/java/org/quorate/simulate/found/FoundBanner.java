@@ -21,7 +21,9 @@ public record FoundBanner(String state, String next) {
 
     /// @param fits whether a line has room
     public static FoundBanner of(FoundState found, Predicate<String> fits) {
-        return new FoundBanner(fitted(most -> state(found, most), fits), fitted(most -> next(found.recovery(), most), fits));
+        boolean isNextWhole = fits.test(String.join(" ", next(found.recovery(), 0)));
+        Set<Kind> omitted = isNextWhole ? CONSEQUENCES : Set.of();
+        return new FoundBanner(fitted(most -> state(found, omitted, most), fits), fitted(most -> next(found.recovery(), most), fits));
     }
 
     /// @param sentences for the most names in a list, the worst first
@@ -41,11 +43,11 @@ public record FoundBanner(String state, String next) {
         return line;
     }
 
-    private static List<String> state(FoundState found, int most) {
+    private static List<String> state(FoundState found, Set<Kind> omitted, int most) {
         if (found.entries().isEmpty()) {
             return List.of(found.headline());
         }
-        List<FoundEntry> causes = found.entries().stream().filter(entry -> !CONSEQUENCES.contains(entry.kind()))
+        List<FoundEntry> causes = found.entries().stream().filter(entry -> !omitted.contains(entry.kind()))
                 .filter(entry -> !found.hasFailure() || entry.kind().isFailure() || entry.kind() == Kind.STOPPED).toList();
         List<String> sentences = new ArrayList<>();
         for (List<FoundEntry> alike : Groups.of(causes.isEmpty() ? found.entries() : causes, FoundEntry::kind)) {

@@ -36,8 +36,8 @@ final class LossSteps {
         Words words(List<String> names) {
             String how = (blocked ? "blocked: " : "stopped: ") + reason.map(FateReason::text).orElse("");
             String verb = ran ? Count.form(names.size(), "is", "are") : Count.form(names.size(), "stays", "stay");
-            StepChange.Plural plural = new StepChange.Plural(StepChange.NAMES + (ran ? " are " : " stay ") + (blocked ? "blocked." : "stopped."),
-                    reason.map(FateReason::word).orElse(""));
+            String pattern = StepChange.NAMES + (ran ? " are " : " stay ") + (blocked ? "blocked." : "stopped.");
+            StepChange.Plural plural = new StepChange.Plural(pattern, reason.map(FateReason::word).orElse(""));
             String caption = "%s %s %s.".formatted(StepChange.named(names, "resource"), verb, how);
             return new Words(how, "%s %s %s.".formatted(Names.listed(names, Prose.MOST), verb, how), "")
                     .withChange(new StepChange(List.of(), caption, Optional.of(plural)));

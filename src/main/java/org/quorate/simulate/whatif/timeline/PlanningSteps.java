@@ -118,7 +118,8 @@ final class PlanningSteps {
         Stream<Fate> endedInstances = course.fates().stream().filter(fate -> fate.turn() == Turn.ENDED && fate.isListed() && !late.isAbout(fate));
         parts.add("stop %s", Stream.concat(ending.stream(), endedInstances).filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::label), "resource");
         parts.add("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::label), "resource");
-        return "The DC schedules these actions: %s.".formatted(parts.texts().isEmpty() ? "move fence devices" : String.join("; ", parts.texts()));
+        return "The DC schedules these actions: %s."
+                .formatted(parts.texts().isEmpty() ? "move fence devices" : String.join("; ", parts.texts()));
     }
 
     private static boolean isTried(Fate fate) {

@@ -199,7 +199,8 @@ public final class TimelineBar extends VBox implements Playback {
         if (!hasSteps()) {
             return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
         }
-        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(answer(summary), said.moves(), position() + ": " + said.sentence()))
+        return playthrough.summary().filter(_ -> isAtEnd())
+                .map(summary -> new Caption(answer(summary), said.moves(), position() + ": " + said.sentence()))
                 .orElseGet(() -> new Caption(said.sentence(), said.moves(), (position() + ". " + said.purpose()).strip()));
     }
 
