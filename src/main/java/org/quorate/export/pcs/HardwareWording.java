@@ -271,7 +271,7 @@ final class HardwareWording {
             case "address" -> List.of(new HardwareTask(Stage.SETTINGS, "Use DHCP for", " on " + name(((Port) now).network())));
             case "luns" -> volumes((SharedStorage) value.object(), value.old().map(Lun.class::cast), (Lun) now, value);
             case "uplinks" -> isLinkedBack(value.object(), (ElementId) now) ? List.of()
-                    : List.of(new HardwareTask(Stage.SWITCH_SETTINGS, "Link", " to " + gained(value)));
+                    : List.of(new HardwareTask(Stage.SWITCH_SETTINGS, "Link", linkedTo(value)));
             case "networks" -> List.of(new HardwareTask(Stage.SWITCH_SETTINGS, "Configure %s on".formatted(gained(value)), ""));
             case "bonded" -> all(Recabled.class).anyMatch(this::isSecondPort) ? List.of()
                     : List.of(new HardwareTask(Stage.BONDS, "Bond the ports on", ""));
@@ -289,6 +289,12 @@ final class HardwareWording {
         return value.old().map(old -> new HardwareTask(Stage.SETTINGS, "Change the %s of".formatted(key),
                 " from %s to %s".formatted(words(value, old, before), now)).causing(key.equals("feed") ? Outage.POWERED_OFF : Outage.NONE))
                 .orElseGet(() -> new HardwareTask(Stage.SETTINGS, "Add %s to the %s of".formatted(now, key), ""));
+    }
+
+    /// A range needs more than `to` before it.
+    private String linkedTo(Altered uplink) {
+        long count = of(uplink.object(), Altered.class).filter(other -> other.key().equals(uplink.key()) && other.now().isPresent()).count();
+        return (count > 2 ? " to each of " : " to ") + gained(uplink);
     }
 
     /// Two switches can name each other. The one that is listed later gets the sentence.
