@@ -24,7 +24,8 @@ public record Promise(List<String> remarks, List<GoalCell> metGoals, List<GoalCe
     public record Recovery(GoalMiss trial, long secondsLeft) {}
 
     Promise adding(String sentence) {
-        return new Promise(Stream.concat(remarks.stream(), Stream.of(sentence)).toList(), metGoals, unknown, conditions, isCertain, tightest);
+        return new Promise(Stream.concat(remarks.stream(), Stream.of(sentence)).toList(), metGoals, unknown, conditions, isCertain,
+                tightest);
     }
 
     public String text() {
@@ -37,7 +38,8 @@ public record Promise(List<String> remarks, List<GoalCell> metGoals, List<GoalCe
     /// @param said     the remarks to omit
     static String text(List<Promise> promises, List<GoalCell> finished, List<String> said) {
         List<String> sentences = GoalAim.metGoals(promises.stream().flatMap(each -> each.metGoals.stream()).toList());
-        promises.stream().flatMap(each -> each.remarks.stream()).filter(remark -> !said.contains(remark)).distinct().forEach(sentences::add);
+        promises.stream().flatMap(each -> each.remarks.stream()).filter(remark -> !said.contains(remark)).distinct().forEach(
+                sentences::add);
         finished.stream().filter(cell -> !cell.isPromised() && promises.stream().anyMatch(each -> each.leavesUnknown(cell)))
                 .flatMap(cell -> cell.gap().stream()).findFirst()
                 .ifPresent(gap -> sentences.add("The verdict is then unknown. " + gap.text()));

@@ -57,7 +57,8 @@ final class StepText {
         lines.addAll(isFull ? manualSteps() : workList());
         part.notes().forEach(note -> lines.add(new Line(Role.WORK, MANUAL_WORK, note)));
         for (List<Assumed> alike : Groups.of(part.assumed(), Assumed::what)) {
-            lines.add(new Line(Role.ASSUMED, alike.getFirst().what(), Names.listed(alike.stream().map(Assumed::value).distinct().toList())));
+            lines.add(new Line(Role.ASSUMED, alike.getFirst().what(), Names.listed(alike.stream().map(Assumed::value).distinct()
+                    .toList())));
         }
         return lines;
     }

@@ -44,7 +44,8 @@ final class FailureRows {
             Optional<Cell> old = cell(before, kind);
             Optional<Cell> now = cell(after, kind);
             if (old.isPresent() || now.isPresent()) {
-                rows.add(new SummaryRow(kind.label(), hasLinks ? LINK_NOTES.getOrDefault(kind, "") : "", old.orElse(ABSENT), now.orElse(ABSENT)));
+                rows.add(new SummaryRow(kind.label(), hasLinks ? LINK_NOTES.getOrDefault(kind, "") : "", old.orElse(ABSENT), now.orElse(
+                        ABSENT)));
             }
         }
         return List.copyOf(rows);

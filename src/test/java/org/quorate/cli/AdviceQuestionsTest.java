@@ -66,7 +66,8 @@ class AdviceQuestionsTest {
         assertThat(outputs).allSatisfy(text -> assertThat(text.replaceAll("\\s+", " "))
                 .contains(step.overview().stream().map(Proposal.Line::value).toList()));
         assertThat(List.of(Answer.typing("\n", "fix", design, "--ask", "--verbose").err(), Answer.to("sweep", design, "--verbose").out()))
-                .allSatisfy(text -> assertThat(text.replaceAll("\\s+", " ")).contains(step.lines().stream().map(Proposal.Line::value).toList()));
+                .allSatisfy(text -> assertThat(text.replaceAll("\\s+", " ")).contains(step.lines().stream().map(Proposal.Line::value)
+                        .toList()));
         assertThat(outputs.getFirst().strip()).as("missed goals come first").startsWith("GOAL-01 ");
     }
 

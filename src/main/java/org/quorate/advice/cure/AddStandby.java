@@ -53,6 +53,7 @@ final class AddStandby implements Cure {
                 facts.locations().allows(clone, node) ? Optional.of(edit)
                         : new Admission(facts, clone).adding(List.of(node)).map(edit::then);
         return admitted.map(each -> new Candidate(each, Optional.of(clone.id()), Candidate.Effort.EQUIPMENT)
-                .needing(new Note("Install the software on %s and copy the data there first.".formatted(node.name()), List.of(node.name()))));
+                .needing(new Note("Install the software on %s and copy the data there first.".formatted(node.name()), List.of(node
+                        .name()))));
     }
 }

@@ -64,7 +64,8 @@ public final class SweepReport {
             out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
         }
         List<GoalCause> explained = isImported || out.isVerbose() ? List.of() : causes;
-        boolean hasDetails = new SweepText(facts, whatIf, result, goals, explained, out).print(caveats, sizing, pinged, returns, headroom, lasting);
+        boolean hasDetails = new SweepText(facts, whatIf, result, goals, explained, out)
+                .print(caveats, sizing, pinged, returns, headroom, lasting);
         boolean hasAdvice = !causes.isEmpty() && printPlan(advisor, causes, out);
         if (hasAdvice) {
             out.line(Style.DIM, "Apply it with quorate fix --ask." + (hasDetails ? " Use --verbose for each step and failure." : ""));

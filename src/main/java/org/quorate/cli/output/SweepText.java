@@ -51,7 +51,8 @@ final class SweepText {
 
     SweepText(Facts facts, WhatIf whatIf, SweepResult result, GoalMatrix goals, List<GoalCause> printed, TextOutput out) {
         printed.stream().flatMap(cause -> cause.misses().stream()).filter(miss -> miss.trial().effect().isDown())
-                .forEach(miss -> explained.computeIfAbsent(miss.trial().failure().parts(), _ -> new HashSet<>()).add(miss.service().name()));
+                .forEach(miss -> explained.computeIfAbsent(miss.trial().failure().parts(), _ -> new HashSet<>()).add(miss.service()
+                        .name()));
         this.goals = goals;
         this.facts = facts;
         this.whatIf = whatIf;

@@ -120,7 +120,8 @@ record FencingInstructions(Delta delta) {
         Sentences sentences = new Sentences();
         for (Primitive device : delta.added(Primitive.class)) {
             for (String delay : DELAYS) {
-                device.parameter(delay).ifPresent(value -> sentences.add("Delay fencing with %s=%s on".formatted(delay, value), device, ""));
+                device.parameter(delay).ifPresent(value -> sentences.add("Delay fencing with %s=%s on".formatted(delay, value), device,
+                        ""));
             }
         }
         return sentences.cover(delta, Delta::names);

@@ -293,7 +293,8 @@ final class HardwareWording {
 
     /// A range needs more than `to` before it.
     private String linkedTo(Altered uplink) {
-        long count = of(uplink.object(), Altered.class).filter(other -> other.key().equals(uplink.key()) && other.now().isPresent()).count();
+        long count = of(uplink.object(), Altered.class).filter(other -> other.key().equals(uplink.key()) && other.now().isPresent())
+                .count();
         return (count > 2 ? " to each of " : " to ") + gained(uplink);
     }
 

@@ -52,7 +52,8 @@ class InstructionWordsTest {
 
     @Test
     void theDelayOfANewDeviceIsNamed() throws UnusableFileException {
-        String device = "  resources: [{primitive: f1, agent: 'stonith:fence_ipmilan', parameters: {pcmk_host_list: oak1, pcmk_delay_base: 5s}}]\n";
+        String device =
+                "  resources: [{primitive: f1, agent: 'stonith:fence_ipmilan', parameters: {pcmk_host_list: oak1, pcmk_delay_base: 5s}}]\n";
 
         assertThat(changes(NODES, NODES + device)).contains("Delay fencing with pcmk_delay_base=5s on f1.");
     }
