@@ -61,7 +61,7 @@ sealed interface Starter {
             return switch (template.name()) {
                 case "two-node-qdevice" -> new OfTemplate(template, "Two nodes", "A database, and a quorum device at another site",
                         new Thumbnail(List.of(List.of(SERVICE, ADDRESS), List.of(), List.of(WITNESS)), List.of(), Link.NETWORK));
-                case "three-node-remotes-guests" -> new OfTemplate(template, "Remote and guest nodes", "Three racks, with services in VMs",
+                case "three-node-remotes-guests" -> new OfTemplate(template, "Three racks", "Remote nodes and guest nodes",
                         new Thumbnail(Collections.nCopies(3, List.of(GUEST)), Collections.nCopies(2, List.of(SERVICE)), Link.NETWORK));
                 case "stretched-two-site" -> new OfTemplate(template, "Two sites", "Mirrored storage, and a quorum device at a third site",
                         new Thumbnail(Collections.nCopies(2, List.of(SERVICE, ADDRESS)), List.of(), Link.REPLICATION));
