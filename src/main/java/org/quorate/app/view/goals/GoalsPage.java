@@ -281,7 +281,8 @@ final class GoalsPage extends BorderPane {
     private void holdScrollPosition() {
         double viewport = side.getViewportBounds().getHeight();
         double offset = side.getVvalue() * Math.max(0, details.getHeight() - viewport);
-        details.setMinHeight(offset > 0 ? offset + viewport : USE_COMPUTED_SIZE);
+        // ScrollPaneSkin does not adjust a position that would be exactly at the end, so one pixel is added.
+        details.setMinHeight(offset > 0 ? offset + viewport + 1 : USE_COMPUTED_SIZE);
     }
 
     private void focusFirstQuestion() {

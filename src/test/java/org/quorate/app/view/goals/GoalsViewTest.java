@@ -301,6 +301,7 @@ class GoalsViewTest {
         assertThat(inScene(details).getMaxY() - inScene(window.lookup("#compare-question").query()).getMinY()).isLessThan(130);
         fire(".plan-details .folded-note-title");
         assertThat(window.labels(".plan-details .label")).anyMatch(text -> text.contains("Each new SBD disk is overwritten."));
+        fire("#compare-leave");
     }
 
     @Test
