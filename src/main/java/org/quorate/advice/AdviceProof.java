@@ -63,7 +63,7 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign start, CheckedDesig
         Edit edit = changed.edit();
         Design before = unchanged.design();
         List<Note> notes = changed.candidates().flatMap(each -> each.notes().stream()).distinct().toList();
-        AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts(), changed.facts()).phrases(),
+        AdvicePrice price = new AdvicePrice(new Purchases(unchanged.facts().topology(), changed.facts().topology()).phrases(),
                 Interruptions.ofAdvice(unchanged, edit.apply(before), changed.facts()), notes, guard.prices(),
                 weakness.remainingHarm(unchanged.facts(), changed.facts()));
         Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();

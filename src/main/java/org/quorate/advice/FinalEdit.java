@@ -56,7 +56,7 @@ final class FinalEdit {
         this.advice = advice;
         whole = Instructions.complete(start(), finished());
         own = advice.size() == 1 ? List.of(whole) : advice.stream().map(this::instructions).toList();
-        purchases = new Purchases(start().facts(), finished().facts());
+        purchases = new Purchases(start().facts().topology(), finished().facts().topology());
         parts = divide();
     }
 

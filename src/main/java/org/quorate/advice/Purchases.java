@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.hardware.HardwareKind;
 import org.quorate.analysis.storage.StorageKind;
 import org.quorate.export.change.HardwareChange;
@@ -33,20 +32,20 @@ import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 
 /// Counts the hardware changes for which something must be bought.
-final class Purchases {
+public final class Purchases {
 
     private final Topology before;
     private final Topology after;
     private final List<HardwareChange> changes;
 
-    Purchases(Facts earlier, Facts later) {
-        before = earlier.topology();
-        after = later.topology();
+    public Purchases(Topology before, Topology after) {
+        this.before = before;
+        this.after = after;
         changes = HardwareChanges.of(new HardwareMatch(before, after)).stream().map(HardwareChange::work).toList();
     }
 
     /// Returns phrases such as `1 switch` and `5 power supplies`. New equipment includes its own parts.
-    List<String> phrases() {
+    public List<String> phrases() {
         List<String> list = new ArrayList<>();
         add(list, added(Site.class).count(), HardwareKind.SITE);
         add(list, added(Rack.class).count(), HardwareKind.RACK);

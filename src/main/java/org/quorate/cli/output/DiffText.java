@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.advice.Purchases;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
@@ -21,7 +22,9 @@ import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.SettingProcedure;
 import org.quorate.export.pcs.StepList;
 import org.quorate.finding.Severity;
+import org.quorate.model.Host;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.rules.SurvivalCaveat;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
@@ -45,6 +48,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.cautions().forEach(sentence -> out.line(Style.WARNING, sentence));
         comparison.incompleteness().ifPresent(sentence -> out.line(Style.WARNING, sentence));
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
+        newHardware();
         heading("Risks during the change", comparison.hazards());
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
         consequences("Worse after the change", consequences(Consequence::isRegression));
@@ -74,8 +78,17 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
             details.add("every step with its commands");
         }
         if (!details.isEmpty()) {
-            out.paragraph();
             out.line(Style.DIM, "Use --verbose to list %s.".formatted(String.join(", and ", details)));
+        }
+    }
+
+    /// A design without hosts, such as a CIB, does not say which hardware exists.
+    private void newHardware() {
+        Topology before = comparison.before().topology();
+        List<String> added = before.all(Host.class).findAny().isEmpty() ? List.of()
+                : new Purchases(before, comparison.after().topology()).phrases();
+        if (!added.isEmpty()) {
+            out.field("New hardware: ", Names.listed(added) + ".");
         }
     }
 
