@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
@@ -75,6 +76,11 @@ class CoherentPlanTest {
                 "10.1.0.22\", re"));
 
         assertThat(plan.advice().getFirst().changes()).containsExactly("Add the existing host r1 as a remote node");
+    }
+
+    @Test
+    void aNewNodeMayShareAnErrorOfItsPeer() throws IOException {
+        assertThat(finished(plan(draft("one-cluster-node"))).all(ClusterNode.class)).hasSize(2);
     }
 
     @Test

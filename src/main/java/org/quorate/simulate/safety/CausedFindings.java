@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingChanges;
@@ -48,13 +47,18 @@ final class CausedFindings {
         return prices;
     }
 
-    /// A new node like its peers shares the weaknesses of their fencing method. One cure then serves all of them.
+    /// A new node like its peers shares the weaknesses of their fencing method, and their findings about other objects. One cure then
+    /// serves all of them.
     private static boolean isInherited(Finding finding, CheckedDesign before, CheckedDesign after) {
-        Predicate<ElementId> isNew = id -> before.facts().topology().find(id).isEmpty();
-        boolean isOfNewNode = after.facts().nodes().all().stream().map(Node::element).filter(isNew).toList().containsAll(finding
-                .subjects());
-        return finding.has(Trait.FENCING_METHOD) && !finding.subjects().isEmpty() && isOfNewNode
-                && before.findings().stream().anyMatch(old -> old.rule().equals(finding.rule()) && old.severity() == finding.severity());
+        List<ElementId> newNodes =
+                after.facts().nodes().all().stream().map(Node::element).filter(id -> before.facts().topology().find(id).isEmpty()).toList();
+        List<ElementId> others = finding.subjects().stream().filter(id -> !newNodes.contains(id)).toList();
+        if (others.size() == finding.subjects().size() || (others.isEmpty() && !finding.has(Trait.FENCING_METHOD))) {
+            return false;
+        }
+        return before.findings().stream().filter(old -> old.rule().equals(finding.rule()) && old.severity() == finding.severity())
+                .anyMatch(old -> others.isEmpty() || (old.subjects().size() == finding.subjects().size() && old.subjects().containsAll(
+                        others)));
     }
 
     /// A wrong target counts even if it was masked, because the change puts it into effect. So does one whose rule is disabled.
