@@ -128,7 +128,7 @@ public final class Plan {
         List<String> sentences = new ArrayList<>();
         int open = proposals.size() - advice().size();
         if (open > 0 && proposals.size() > 1) {
-            sentences.add("%s your decision.".formatted(Count.of(open, "cause needs", "causes need")));
+            sentences.add("The plan has no cure for %s.".formatted(Count.of(open, "cause")));
         }
         if (!isComplete) {
             sentences.add("Further causes follow.");

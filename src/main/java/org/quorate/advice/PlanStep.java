@@ -19,6 +19,11 @@ public record PlanStep(List<Proposal> proposals, List<Proposal.Line> lines, List
         return isFull ? lines : overview;
     }
 
+    /// Returns the line that says what its cure achieves.
+    public Optional<Proposal.Line> result() {
+        return overview.stream().filter(line -> line.label().equals(StepText.RESULT)).findFirst();
+    }
+
     /// Whether its [#description] has no other cause than these.
     public boolean isOnlyFor(List<GoalCause> causes) {
         List<CauseChain.Root> roots = causes.stream().map(cause -> cause.chain().root()).toList();

@@ -11,6 +11,7 @@ import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.export.pcs.WorkItem;
+import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.edit.Assumed;
@@ -25,6 +26,7 @@ import org.quorate.text.Ranges;
 /// Words one step of a plan.
 final class StepText {
 
+    static final String RESULT = "Result";
     private static final String MANUAL_WORK = "Manual work";
 
     private final FinalEdit edit;
@@ -40,10 +42,7 @@ final class StepText {
     /// @param isFull whether it has every cable and command
     List<Line> lines(boolean isFull) {
         List<Line> lines = new ArrayList<>();
-        for (AlikeConditions alike : AlikeConditions.of(questions())) {
-            lines.add(new Line(Role.QUESTION, "First specify the %s of %s. The advice holds only if %s."
-                    .formatted(alike.fact().label(), alike.objects(), alike.clause())));
-        }
+        AlikeConditions.of(questions()).forEach(alike -> lines.add(new Line(Role.QUESTION, question(alike))));
         if (edit.parts().size() == 1) {
             lines.addAll(edit.shoppingList());
         }
@@ -63,11 +62,24 @@ final class StepText {
         return lines;
     }
 
+    private String question(AlikeConditions alike) {
+        String how = switch (alike.fact()) {
+            case VOLUME -> "For a VM, set storage. For a service, group it with a Filesystem resource whose device is in a storage's luns.";
+            case SWITCHES -> "List them under topology.switches, and set through: SWITCH on each port.";
+            default -> "The Goals view asks for this data.";
+        };
+        List<String> added = alike.all().stream().flatMap(each -> each.avoided().stream()).distinct()
+                .filter(id -> !edit.start().design().topology().elements().contains(id))
+                .flatMap(id -> edit.finished().design().topology().find(id).stream()).map(Element::name).toList();
+        return "First specify the %s of %s. %s %s holds only if %s.".formatted(alike.fact().label(), alike.objects(), how,
+                added.isEmpty() ? "The advice" : "The advice adds %s, and".formatted(Ranges.all(added)), alike.clause());
+    }
+
     private List<Line> outcome() {
         List<Line> lines = new ArrayList<>();
         part.dangers().forEach(each -> lines.add(new Line(Role.WARNING, each.line())));
         add(Role.DETAIL, "Unsafe without the later steps", edit.passingDangers(part).stream().map(Price::text), lines);
-        add(Role.DETAIL, "Result", Stream.of(result()).filter(text -> !text.isEmpty()), lines);
+        add(Role.DETAIL, RESULT, Stream.of(result()).filter(text -> !text.isEmpty()), lines);
         List<Assumption> ofNewObjects = conditions().stream().filter(each -> !isAboutObjectOf(edit.start(), each)).toList();
         if (!ofNewObjects.isEmpty()) {
             lines.add(new Line(Role.DETAIL, "Condition", "This holds " + Assumption.onlyIf(ofNewObjects) + "."));

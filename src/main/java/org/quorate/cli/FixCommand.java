@@ -28,8 +28,10 @@ import org.quorate.rules.Correction;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.GoalScope;
+import org.quorate.rules.GoalSummary;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.safety.Price;
 import org.quorate.text.Count;
@@ -129,6 +131,10 @@ final class FixCommand implements Callable<Integer> {
         }
         if (left.findings().stream().anyMatch(finding -> finding.rule().equals(GoalMiss.RULE))) {
             streams.notes().println(checked.goals().headline() + (asksForGoals ? "." : ". Use --ask to see possible changes."));
+        } else if (asksForGoals) {
+            GoalSummary.headline(checked.goals()).ifPresent(streams.notes()::println);
+            AlikeConditions.openIn(checked.goals().cells())
+                    .forEach(alike -> streams.notes().println(Terminal.line("Met if: " + alike.clause() + ".")));
         }
         tellWhatIsLeft(left);
         FixInterruptions.lines(assumed, result, present.observed()).forEach(streams.notes()::println);

@@ -24,6 +24,7 @@ import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.comparison.ResultComparison;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -243,6 +244,11 @@ public final class Comparison {
     /// Returns the verdict on the goals of the later design in one sentence, with the earlier verdict if that differs.
     public Optional<String> goalVerdict() {
         return designs.map(ComparedDesigns::goals).flatMap(GoalComparison::headline);
+    }
+
+    /// Returns the conditions of a [#goalVerdict] that holds only under conditions.
+    public List<AlikeConditions> goalConditions() {
+        return designs.map(both -> both.goals().conditions()).orElse(List.of());
     }
 
     /// Groups the consequences that differ only in their objects, in the order of the first of each group.

@@ -15,6 +15,7 @@ import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
 import org.quorate.rules.SurvivalCaveat;
 import org.quorate.simulate.comparison.ResultComparison;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.quorum.VoteRules;
@@ -105,6 +106,10 @@ final class GoalComparison {
         return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after())
                 .map(text -> text + GoalSummary.headline(before.get()).filter(old -> !old.equals(text)).map(" Before: "::concat).orElse(
                         ""));
+    }
+
+    List<AlikeConditions> conditions() {
+        return hasVerdicts() && after().isConditional() ? AlikeConditions.openIn(now.goals().cells()) : List.of();
     }
 
     /// Returns the errors of the later design, including its missed goals.

@@ -36,7 +36,7 @@ public final class Interruptions {
 
     /// Returns the interruptions and the risks of a proposed change; empty if it has none.
     ///
-    /// @param explainsStops whether it also gives each reason for a stop of the whole cluster
+    /// @param explainsStops whether it states each stop of the whole cluster with its reasons
     public static List<String> ofProposal(Design before, Design after, Optional<Observed> status, boolean explainsStops) {
         return ofProposal(before, after, status, explainsStops, () -> Hazards.of(before, after));
     }
@@ -57,7 +57,7 @@ public final class Interruptions {
             return List.of("Interruptions were not simulated for this large design. Run 'quorate diff' before you change the cluster.");
         }
         List<Hazard> hazards = findHazards.get();
-        return Stream.concat(of(before, after, changes, hazards, status).stream(),
+        return Stream.concat(of(before, after, changes, explainsStops ? List.of() : hazards, status).stream(),
                 hazards.stream().filter(each -> explainsStops || !each.isStop()).map(Hazard::what)).toList();
     }
 

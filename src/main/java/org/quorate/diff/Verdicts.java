@@ -201,8 +201,10 @@ final class Verdicts {
         Verdict said = now == null ? java.util.Objects.requireNonNull(old) : now;
         int change = (now == null ? 0 : now.weight()) - (old == null ? 0 : old.weight());
         boolean worse = change > 0 || change == 0 && now != null && old != null && now.severity().compareTo(old.severity()) < 0;
+        String still = now == null ? after.reported(said, " The rule still reports %s.") : "";
+        String known = old == null && finding != null && finding.each() ? before.reported(said, " %s had this finding before.") : "";
         Consequence consequence = new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
-                text(old, otherwise) + (now == null ? after.remainder(said) : ""), text(now, otherwise), said.subjects(), false,
+                text(old, otherwise) + still, text(now, otherwise) + known, said.subjects(), false,
                 Optional.ofNullable(before.findings.get(key)).map(Finding::id), node == null ? key : "fencing");
         boolean isSkipped = now == null && after.check.ofRules().unjudged().stream()
                 .anyMatch(skip -> skip.rule().equals(said.topic()) && !before.check.ofRules().unjudged().contains(skip));
@@ -227,11 +229,11 @@ final class Verdicts {
                         && successors(known.subjects()).containsAll(successors(part.subjects())));
     }
 
-    /// Of a finding that is gone, the objects of which its rule still speaks.
-    private String remainder(Verdict gone) {
-        List<String> names = gone.subjects().stream().filter(id -> points(gone.topic(), List.of(id)).allMatch(points::contains))
+    /// Names those objects of the other design's finding that its rule reports here too; empty if there are none.
+    private String reported(Verdict other, String form) {
+        List<String> names = other.subjects().stream().filter(id -> points(other.topic(), List.of(id)).allMatch(points::contains))
                 .flatMap(id -> facts.topology().elements().find(id).stream()).map(Element::name).toList();
-        return names.isEmpty() ? "" : " The rule still reports %s.".formatted(Ranges.of(names));
+        return names.isEmpty() ? "" : form.formatted(Ranges.of(names));
     }
 
     /// Whether a rule speaks here of the same objects, perhaps in other company.

@@ -43,6 +43,27 @@ class DiffBrevityTest {
                 .contains("pcs cluster stop pcmk1", "overwritten", "12 new tasks").doesNotContain("vmfs-lun", "not set", UNSAFE_MOVE);
     }
 
+    private static String diffOf(String name) {
+        String path = "src/test/resources/cases/brevity/" + name;
+        return Answer.to("diff", path + ".yaml", path + "-advised.yaml").out().replaceAll("\\s+", " ");
+    }
+
+    @Test
+    void theVerdictNamesItsConditionsAndEachStopOnce() {
+        String text = diffOf("clinic");
+
+        assertThat(text.substring(0, text.indexOf(" Changes "))).containsOnlyOnce("must be stopped").doesNotContain("1 risk")
+                .containsSubsequence("Nothing gets worse once the change is complete.", "takes anna and bert out of service",
+                        "only under conditions", "Met if: the data of smb is shared or replicated.", "the change enables SBD");
+        assertThat(text).containsOnlyOnce("the data of smb").contains("disks: (none)", "design.outside")
+                .containsSubsequence("10. Set up SBD", "11. Run the change script", "12. Continue step 10: Set up SBD", "cluster stops");
+    }
+
+    @Test
+    void aWorseFindingSaysWhatIsOldAndWhatWasRemoved() {
+        assertThat(diffOf("school")).contains("vm-moodle had this finding before. Cause: the removal of constraint mail-not-3");
+    }
+
     @Test
     void verboseJsonAndTheScriptKeepEverything() throws IOException {
         String[] details = {"pcs stonith sbd device setup", "pcs stonith sbd enable", "pcs cluster stop --all", "Buy 2 network ports"};

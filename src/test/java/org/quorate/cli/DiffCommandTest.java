@@ -73,7 +73,7 @@ class DiffCommandTest {
         String unsafe = Answer.to("diff", all, two).out();
         Answer.to("diff", all, two, "-o", saved.toString());
 
-        assertThat(unsafe).startsWith("Risky change: 0 to add, 1 to change, 0 to remove.\n1 risk during the change. Worse afterwards: ")
+        assertThat(unsafe).startsWith("Risky change: 0 to add, 1 to change, 0 to remove.\nWorse afterwards: ")
                 .containsSubsequence("\n\nRisks during the change\n  - node3 can no longer be fenced.", "\n\nWorse after the change\n",
                         "  error Fencing of node3\n    Before: can be fenced\n", "    Cause:  resource power\n",
                         "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power  - pcmk_host_list: node3\n");

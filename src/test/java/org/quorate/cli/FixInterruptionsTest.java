@@ -39,8 +39,8 @@ class FixInterruptionsTest {
 
     @Test
     void aStopOfTheClusterIsStatedWithItsReason() throws IOException {
-        assertThat(Answer.to("fix", design(DESIGN), "QUO-04").err()).containsSubsequence("maintenance window", "stops the whole cluster",
-                "two_node");
+        assertThat(Answer.to("fix", design(DESIGN), "QUO-04").err())
+                .containsSubsequence("maintenance window", "must be stopped on all nodes", "two_node").doesNotContain("whole cluster");
     }
 
     @Test

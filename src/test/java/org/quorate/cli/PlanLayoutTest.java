@@ -37,6 +37,22 @@ class PlanLayoutTest {
     }
 
     @Test
+    void eachStepBeginsWithItsPurposeAndNoNameIsUnexplained() {
+        String text = joined(Answer.to("sweep", "src/test/resources/cases/brevity/school.yaml").out().lines().toList());
+
+        assertThat(text).containsSubsequence("under topology.switches", "The advice adds rack2 and rack3, and holds only if",
+                "1. Result: vm-moodle can survive", "2. Result: vm-mail can survive", "ASSUMED", "volume of nas vm-disks")
+                .containsOnlyOnce("Result: vm-moodle");
+    }
+
+    @Test
+    void fixEndsWithTheVerdictAndItsConditions() {
+        String text = Answer.typing("1\n1\n", "fix", "src/test/resources/cases/brevity/clinic.yaml", "GOAL-01", "--ask", "--dry-run").err();
+
+        assertThat(text).contains("meets its goals only under conditions.\nMet if: the data of smb is shared or replicated.\n");
+    }
+
+    @Test
     void questionsAfterThePlanAreMarkedAsSuch() {
         String text = Answer.typing("1\n" + "\n".repeat(40), "fix", "src/test/resources/advice/bakery.yaml", "--ask", "--dry-run").err();
 

@@ -51,7 +51,8 @@ class SecondRoomTest {
         String folder = "src/test/resources/cases/second-room/";
 
         assertThat(Answer.to("diff", folder + "one-room.yaml", folder + "two-rooms.yaml").out())
-                .contains("The work on the hardware can interrupt services.");
+                .contains("Hardware work takes kast3, strip3a, strip3b, egret and pipit")
+                .doesNotContain("interrupts no service", "No risks found");
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 
@@ -74,9 +75,11 @@ final class MirrorStorage implements Cure {
     private static Candidate mirror(SharedStorage array, SharedStorage second, Edit preparation, String target, Effort effort,
             Trouble trouble) {
         List<Lun> luns = new ArrayList<>(array.luns());
+        List<Assumed> assumed = new ArrayList<>();
         if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
             // VMs can use an array that lists no volume for them.
             luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of()));
+            assumed.add(new Assumed("volume of " + array.name(), luns.getLast().name()));
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
                 : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.id())).distinct().toList()));
@@ -84,7 +87,7 @@ final class MirrorStorage implements Cure {
         luns.replaceAll(lun -> lun.mirrors().isEmpty() ? lun : lun.withWitness(lun.witness().or(() -> witness)));
         Edit edit = Edit.of("Mirror %s to %s".formatted(array.name(), target),
                 design -> Changes.element(design, array.id(), SharedStorage.class, own -> own.withLuns(luns))).then(preparation);
-        return new Candidate(edit, Optional.of(array.id()), effort);
+        return new Candidate(edit.assuming(assumed), Optional.of(array.id()), effort);
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

@@ -1,6 +1,7 @@
 package org.quorate.cli.output;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.advice.Plan;
 import org.quorate.advice.PlanOutline;
@@ -25,12 +26,10 @@ public record AdviceText(TextOutput out) {
             PlanStep step = section.step();
             String number = outline.sections().size() == 1 ? "" : "%2d. ".formatted(section.number());
             String indent = " ".repeat(number.length());
-            if (out.isVerbose() || step.cure().isEmpty() || !step.isOnlyFor(explained)) {
-                out.field(number, step.description());
-                number = indent;
-            }
-            print(number, section.lines().subList(0, 1));
-            print(indent, section.lines().subList(1, section.lines().size()));
+            // A step begins with its purpose. If the reader knows its causes, that is its result.
+            Optional<Line> result = step.result().filter(_ -> !out.isVerbose() && step.isOnlyFor(explained));
+            result.ifPresentOrElse(line -> entry(number, line.text()), () -> out.field(number, step.description()));
+            print(indent, section.lines().stream().filter(line -> !result.equals(Optional.of(line))).toList());
         }
         print("", outline.closing());
     }

@@ -55,8 +55,9 @@ public final class DiffReport {
 
     private static String told(ObjectChange change, ValueChange value) {
         String sign = value.before().isEmpty() ? "+" : value.after().isEmpty() ? "-" : "~";
-        String text = value.isBareOperation() ? value.key().scope().strip() : value.name() + ": "
-                + value.before().flatMap(old -> value.after().map(now -> old + " -> " + now)).or(value::after).or(value::before).orElse("");
+        List<String> sides = Stream.concat(value.before().stream(), value.after().stream())
+                .map(each -> each.isEmpty() ? "(none)" : each).toList();
+        String text = value.isBareOperation() ? value.key().scope().strip() : value.name() + ": " + String.join(" -> ", sides);
         return change.kind() == Kind.CHANGED ? sign + " " + text : text;
     }
 

@@ -29,6 +29,7 @@ import org.quorate.rules.SurvivalCaveat;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Prints a comparison for people: the verdict, then everything to review before the change is applied.
 ///
@@ -48,6 +49,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.cautions().forEach(sentence -> out.line(Style.WARNING, sentence));
         comparison.incompleteness().ifPresent(sentence -> out.line(Style.WARNING, sentence));
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
+        comparison.goalConditions().forEach(alike -> out.field("Met if: ", alike.clause() + "."));
         newHardware();
         heading("Risks during the change", comparison.hazards());
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
@@ -103,21 +105,17 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else if (addsErrors()) {
             out.line(Style.BAD, "This change adds errors: " + counts);
         } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || comparison.interrupted() > 0
-                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty()) {
+                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty() || !comparison.steps().outOfService().isEmpty()) {
             out.line(Style.WARNING, "Review before applying: " + counts);
         } else {
             out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);
         }
-        List<String> sentences = new ArrayList<>();
-        if (!comparison.hazards().isEmpty()) {
-            sentences.add(Count.of(comparison.hazards().size(), "risk") + " during the change.");
-        }
-        sentences.add(regressions());
+        List<String> sentences = new ArrayList<>(List.of(regressions()));
         int unchecked = consequences(Consequence::isUnchecked).size();
         if (unchecked > 0) {
             sentences.add(Count.of(unchecked, "problem is", "problems are") + " no longer checked.");
         }
-        sentences.add(interruption());
+        sentences.addAll(interruptions());
         out.line(String.join(" ", sentences));
         if (!comparison.errors().isEmpty()) {
             String subject = kept == 0 ? "The new design" : "With the kept settings, the new design";
@@ -143,17 +141,24 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         if (goals > 0) {
             counts.add(Count.of(goals, "goal result"));
         }
-        String none = comparison.cutShort().isEmpty() && !hidesProblems() ? "Nothing gets worse." : "No simulated failure gets worse.";
-        return counts.isEmpty() ? none : "Worse afterwards: %s.".formatted(String.join(", ", counts));
+        String none = comparison.cutShort().isEmpty() && !hidesProblems() ? "Nothing gets worse" : "No simulated failure gets worse";
+        String end = comparison.hazards().isEmpty() ? "." : " once the change is complete.";
+        return counts.isEmpty() ? none + end : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
 
-    private String interruption() {
-        long interrupted = comparison.interrupted();
-        return comparison.hazards().stream().anyMatch(Hazard::isStop) ? "The whole cluster must be stopped."
-                : interrupted > 0 ? Count.of(interrupted, "resource is", "resources are") + " interrupted."
-                : addsErrors() ? "The new errors may stop services."
-                : comparison.steps().needsHardwareOutage() ? "The work on the hardware can interrupt services."
-                : "Applying the change interrupts no service.";
+    /// A stop of the whole cluster is among the risks.
+    private List<String> interruptions() {
+        List<String> sentences = new ArrayList<>();
+        if (comparison.interrupted() > 0) {
+            sentences.add(Count.of(comparison.interrupted(), "resource is", "resources are") + " interrupted.");
+        } else if (addsErrors()) {
+            sentences.add("The new errors may stop services.");
+        }
+        if (!comparison.steps().outOfService().isEmpty()) {
+            sentences.add("Hardware work takes %s out of service.".formatted(Ranges.of(comparison.steps().outOfService())));
+        }
+        boolean isQuiet = sentences.isEmpty() && comparison.hazards().stream().noneMatch(Hazard::isStop);
+        return isQuiet ? List.of("Applying the change interrupts no service.") : sentences;
     }
 
     /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.
@@ -197,7 +202,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
             out.field("    Before: ", consequence.before());
             out.field("    After:  ", consequence.now() + caveat.map(each -> ". " + each.text()).orElse(""));
         }
-        List<String> titles = causes.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList();
+        List<String> titles = causes.getOrDefault(consequence, List.of()).stream()
+                .map(change -> (change.kind() == Kind.REMOVED ? "the removal of " : "") + change.title()).toList();
         if (!titles.isEmpty()) {
             out.field("    Cause:  ", titles.size() <= MOST_CAUSES ? Names.listed(titles)
                     : "some or all of " + (out.isVerbose() ? Names.listed(titles) : Count.of(titles.size(), "change")));

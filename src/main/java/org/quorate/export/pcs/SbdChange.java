@@ -40,7 +40,8 @@ record SbdChange(Facts before, Facts after, List<ValueChange> values, Optional<W
     }
 
     String reason() {
-        return isRemoval() ? "SBD is disabled" : before.topology().cluster().sbd().isEmpty() ? "SBD is enabled" : "the SBD settings change";
+        return isRemoval() ? "the change disables SBD"
+                : before.topology().cluster().sbd().isEmpty() ? "the change enables SBD" : "the SBD settings change";
     }
 
     /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.

@@ -1,10 +1,10 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.quorate.model.Design;
 import org.quorate.model.Info;
@@ -41,7 +41,7 @@ public final class StepList {
         for (When when : List.of(When.BEFORE, When.AFTER)) {
             long count = counted.stream().filter(task -> task.when() == when).count();
             if (count > 0) {
-                String text = "Read %s in the design's outside list. Do the work that no step %s covers."
+                String text = "Read %s under design.outside in the design file. Do the work that no step %s covers."
                         .formatted(Count.of(count, "new task"), when == When.BEFORE ? "below" : "above");
                 tasks.add(new OutsideTask(text, when, List.of()));
             }
@@ -58,10 +58,11 @@ public final class StepList {
         return countedTasks.stream().map(OutsideTask::text).toList();
     }
 
-    /// Whether work in the machine room takes equipment down.
-    public boolean needsHardwareOutage() {
+    /// Names the equipment that work in the machine room disconnects or powers off.
+    public List<String> outOfService() {
         return steps.stream().flatMap(step -> step.manual().flatMap(ManualStep::hardware).stream())
-                .anyMatch(ManualStep.Hardware::causesOutage);
+                .filter(ManualStep.Hardware::causesOutage).flatMap(work -> work.changes().stream())
+                .map(change -> change.object().name()).distinct().toList();
     }
 
     /// Returns every step with its commands; none if the script does everything.
@@ -72,19 +73,20 @@ public final class StepList {
     /// @param isProcedure whether the entry stands for several steps, whose commands it omits
     public record Entry(String text, boolean isProcedure) {}
 
-    /// The same with one entry for a standard procedure. If other work interrupts the procedure, its later steps stay in their places.
+    /// The same with one entry for a standard procedure. If other work interrupts the procedure, each part has an entry.
     /// A mere stop of the cluster is no standard procedure: its steps are the change itself.
     public List<Entry> outline() {
         List<String> texts = texts();
         List<Entry> entries = new ArrayList<>();
-        Set<Procedure> named = new HashSet<>();
+        Map<Procedure, Integer> firstNumbers = new HashMap<>();
         int next = 0;
         while (next < texts.size()) {
-            Optional<Procedure> procedure = procedureOf(steps.get(next)).filter(each -> each.kind() != Procedure.Kind.CLUSTER_STOP)
-                    .filter(named::add);
+            Optional<Procedure> procedure = procedureOf(steps.get(next)).filter(each -> each.kind() != Procedure.Kind.CLUSTER_STOP);
+            String start = procedure.map(firstNumbers::get).map("Continue step %d: "::formatted).orElse("");
+            procedure.ifPresent(each -> firstNumbers.putIfAbsent(each, entries.size() + 1));
             List<ManualStep> run = steps.stream().skip(next).takeWhile(step -> procedure.isPresent() && procedureOf(step).equals(procedure))
                     .flatMap(step -> step.manual().stream()).toList();
-            entries.add(run.size() > 1 ? new Entry(new WorkItem(run).summary(), true) : new Entry(texts.get(next), false));
+            entries.add(run.size() > 1 ? new Entry(start + new WorkItem(run).summary(), true) : new Entry(texts.get(next), false));
             next += Math.max(1, run.size());
         }
         return entries;
