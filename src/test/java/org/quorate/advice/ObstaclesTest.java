@@ -29,6 +29,7 @@ class ObstaclesTest {
         NoAdvice none = new Obstacles(weakness, design, rules).noAdvice(true);
 
         assertThat(none.text()).contains(rules.page(GoalMiss.RULE).orElseThrow().fixOfCase("power").orElseThrow());
+        assertThat(new Plan(List.of(none, none), true).summary()).contains("The plan has no cure for 2 causes.");
     }
 
     @ParameterizedTest
