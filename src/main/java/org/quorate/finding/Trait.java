@@ -35,6 +35,12 @@ public enum Trait {
     UNCLASSIFIED,
     /// Quorum tolerates fewer node failures than required. Goals that are missed for this reason appear under the finding.
     TOO_FEW_VOTES,
+    /// No partition has a majority after the failure of its objects.
+    NO_MAJORITY,
+    /// No monitor detects a failure of the objects. Their missed goals appear under the finding.
+    UNMONITORED,
+    /// Data can be corrupted, whichever harm the rule states. Lists for people start with such findings.
+    ENDANGERS_DATA,
     /// The objects fail together, which can cause loss of quorum. The same applies.
     VOTES_FAIL_TOGETHER,
     /// Some of the objects are resources, which have no eligible node when another one fails. Their missed goals appear under the finding.

@@ -125,7 +125,7 @@ final class NextSteps {
                 IntStream.range(0, entries.size()).filter(i -> table.isLast(entries.get(i))).mapToObj(i -> "entry " + (i + 1)).toList();
         return Optional.of("%s the %s under %s.%s%s".formatted(review.isRefused() ? "Resolve" : "Fix or accept",
                 Count.form(entries.size(), "entry", entries.size() + " entries"), FindingSections.FIXES,
-                last.isEmpty() ? "" : " Leave %s until the others are fixed.".formatted(Names.listed(last)),
+                last.isEmpty() ? "" : " Fix %s last, or the cluster acts on the other faults.".formatted(Names.listed(last)),
                 automatic == 0 ? "" : " quorate fix applies %s%s to the design.".formatted(bound,
                         Count.of(automatic, "automatic fix", "automatic fixes"))));
     }

@@ -23,7 +23,7 @@ final class PlanSection {
         if (review.goals().misses().stream().noneMatch(GoalMiss::isOpen)) {
             return Optional.empty();
         }
-        Table table = new Table().numbers("No.", 5).column("Cause", 42).column("Change and price", 53);
+        Table table = new Table().numbers("No.", 5).column("Cause", 42).column("Change and impact", 53);
         Advisor advisor = review.advisor();
         if (!advisor.isQuick()) {
             return Optional

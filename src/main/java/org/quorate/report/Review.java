@@ -292,7 +292,7 @@ public record Review(
     Optional<String> doubts() {
         return Wording.doubted(Stream.concat(result().findings().stream(), result().muted().stream().map(CheckResult.Muted::finding))
                 .toList(),
-                rules(), facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
+                rules(), facts).map("The predictions may be wrong: they may omit the impact of findings (%s)."::formatted);
     }
 
     /// The resources that do not run although nothing has failed.

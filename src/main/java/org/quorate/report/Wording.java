@@ -44,7 +44,8 @@ final class Wording {
     static Optional<String> doubted(List<Finding> findings, Rules rules, Facts facts) {
         return Optional.of(Doubts.among(findings, rules, facts).stream().map(Finding::rule).distinct().toList())
                 .filter(ids -> !ids.isEmpty())
-                .map(Names::listed);
+                .map(ids -> ids.size() > 1 ? Names.listed(ids)
+                        : ids.getFirst() + rules.page(ids.getFirst()).map(page -> ": " + page.title()).orElse(""));
     }
 
     /// whole sentences, as many as are short together

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -34,25 +34,40 @@ public record Cause(Finding finding, List<Finding> consequences) {
     /// Groups the findings of a design, by trying each remedy. Every finding is in one group; the group with the worst one comes first.
     public static List<Cause> of(Checker checker, Design design, CheckResult result) {
         List<Finding> findings = result.findings();
+        List<Finding> configured = findings.stream().filter(each -> each.counterexample().isEmpty()).toList();
+        IdentityHashMap<Finding, FindingId> origins = origins(configured, checker.rules(), design);
         List<Cause> causes =
-                new ArrayList<>(byFix(checker, design, findings.stream().filter(each -> each.counterexample().isEmpty()).toList()));
-        findings.forEach(finding -> finding.counterexample().ifPresent(example -> addMissedGoal(causes, finding, example)));
+                new ArrayList<>(byFix(checker, design, configured.stream().filter(each -> !origins.containsKey(each)).toList()));
+        configured.stream().filter(origins::containsKey).forEach(each -> addBelow(causes, each, Optional.ofNullable(origins.get(each))));
+        // Trials of fixes do not simulate goals, so a missed goal names the finding that reports its cause.
+        findings.forEach(finding -> finding.counterexample().ifPresent(example -> addBelow(causes, finding, example.reportedBy())));
         IdentityHashMap<Finding, Integer> places = new IdentityHashMap<>();
         findings.forEach(finding -> places.put(finding, places.size()));
         causes.sort(Comparator.comparingInt(cause -> cause.findings().mapToInt(places::get).min().orElseThrow()));
         return List.copyOf(causes);
     }
 
-    /// Trials of fixes do not simulate goals, so a missed goal names the finding that reports its cause.
-    private static void addMissedGoal(List<Cause> causes, Finding missed, Counterexample example) {
+    /// Maps the findings without a fix to those that explain them.
+    private static IdentityHashMap<Finding, FindingId> origins(List<Finding> findings, Rules rules, Design design) {
+        IdentityHashMap<Finding, FindingId> origins = new IdentityHashMap<>();
+        for (Finding own : findings) {
+            if (rules.check(own.rule()).orElse(null) instanceof RequirementRule rule) {
+                findings.stream().filter(other -> other.fixes().isEmpty() && rule.explains(own, other, design))
+                        .forEach(other -> origins.put(other, own.id()));
+            }
+        }
+        return origins;
+    }
+
+    private static void addBelow(List<Cause> causes, Finding finding, Optional<FindingId> origin) {
         for (int i = 0; i < causes.size(); i++) {
             Cause cause = causes.get(i);
-            if (example.reportedBy().filter(id -> cause.findings().map(Finding::id).anyMatch(id::equals)).isPresent()) {
-                causes.set(i, new Cause(cause.finding, Stream.concat(cause.consequences.stream(), Stream.of(missed)).toList()));
+            if (origin.filter(id -> cause.findings().map(Finding::id).anyMatch(id::equals)).isPresent()) {
+                causes.set(i, new Cause(cause.finding, Stream.concat(cause.consequences.stream(), Stream.of(finding)).toList()));
                 return;
             }
         }
-        causes.add(new Cause(missed, List.of()));
+        causes.add(new Cause(finding, List.of()));
     }
 
     private static List<Cause> byFix(Checker checker, Design design, List<Finding> findings) {
@@ -107,6 +122,8 @@ public record Cause(Finding finding, List<Finding> consequences) {
         }
         Set<String> open = left.stream().map(Cause::about).collect(Collectors.toSet());
         return new Cause(finding, findings.stream().filter(other -> other != finding && !open.contains(about(other)))
+                // a choice is one of several designs, so what it settles for other objects has a cause of its own
+                .filter(other -> !isChoice(finding) || other.subjects().stream().limit(1).allMatch(finding.subjects()::contains))
                 // what is worse and has a remedy of its own does not hide below one that happens to settle it
                 .filter(other -> finding.meant().isPresent() || other.fixes().isEmpty()
                         || other.severity().compareTo(finding.severity()) >= 0).toList());

@@ -65,6 +65,7 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
         IdentityHashMap<Cause, Integer> ranks = new IdentityHashMap<>();
         causes.forEach(cause -> ranks.put(cause, ranks.size()));
         entries.sort(Comparator.comparing(FindingEntry::severity).thenComparing(FindingEntry::isMinor)
+                .thenComparing(entry -> !entry.harm(rules).equals(Optional.of(Harm.DATA_DAMAGED)))
                 .thenComparingInt(entry -> entry.causes.stream().mapToInt(ranks::get).min().orElseThrow()));
         return List.copyOf(entries);
     }
@@ -182,7 +183,9 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
     public Optional<Harm> harm(Rules rules) {
         Severity worst = severity();
         return findings().stream().filter(each -> each.severity() == worst)
-                .flatMap(each -> rules.page(each.rule()).flatMap(RulePage::harm).stream()).min(Comparator.naturalOrder());
+                .map(each -> each.has(Trait.ENDANGERS_DATA) ? Optional.of(Harm.DATA_DAMAGED)
+                        : rules.page(each.rule()).flatMap(RulePage::harm))
+                .flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
     /// Whether the fix of [#finding] resolves all its findings.

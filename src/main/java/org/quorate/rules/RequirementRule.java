@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.cause.GoalCause;
@@ -19,6 +20,11 @@ public interface RequirementRule extends Rule {
 
     /// Whether a finding of this rule says that this goal cannot be met. If that finding is an error, the miss is no second one.
     default boolean predicts(Facts facts, GoalCause missed) {
+        return false;
+    }
+
+    /// Whether a finding of another rule only repeats the cause that a finding of this rule states.
+    default boolean explains(Finding own, Finding other, Design design) {
         return false;
     }
 

@@ -32,7 +32,7 @@ public final class TieBreaker {
     }
 
     public static Set<Trait> traits(Problem problem) {
-        return problem.subjects().isEmpty() ? Set.of() : Set.of(Trait.ADVISED);
+        return problem.subjects().isEmpty() ? Set.of() : Set.of(Trait.ADVISED, Trait.NO_MAJORITY);
     }
 
     private static Optional<FailureDomain> fatalHalf(Facts facts, Requirements required, Edit edit) {

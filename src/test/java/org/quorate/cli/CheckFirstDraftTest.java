@@ -2,6 +2,8 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.output.Display;
@@ -34,6 +36,43 @@ class CheckFirstDraftTest {
     void aGoalThatTheOnlySwitchMissesFollowsFromTheLossOfQuorum() {
         assertThat(Answer.to("check", "src/test/resources/advice/mill.yaml").out())
                 .containsPattern("DOM-01: If switch chute fails.*\\n(  .*\\n)+.*GOAL-01: If chute fails.*\\(same cause\\)");
+    }
+
+    private static String draft(String command, String name) {
+        return Answer.shown(Display.PLAIN, "", command, "src/test/resources/cases/causes/" + name + ".yaml").out();
+    }
+
+    /// Returns the rules of each entry.
+    private static List<String> rulesByEntry(String text) {
+        Pattern rule = Pattern.compile("(?:error|warning|info) ([A-Z]+-\\d+):");
+        return Stream.of(text.split("\n\n", -1))
+                .map(entry -> String.join(" ", rule.matcher(entry).results().map(match -> match.group(1)).toList())).toList();
+    }
+
+    @Test
+    void equalVotesAndAMissingMonitorAreOneEntryEach() {
+        String text = draft("check", "erp-in-two-rooms");
+        assertThat(rulesByEntry(text)).contains("DOM-03 QUO-19 DOM-01 DOM-01 GOAL-01", "RES-24 GOAL-01");
+        assertThat(text).doesNotContain("second path");
+        assertThat(draft("sweep", "erp-in-two-rooms")).containsIgnoringWhitespaces("erp is not recovered: no monitor detects the failure");
+    }
+
+    @Test
+    void theOnlyClusterNodeIsOneEntryAndAChoiceHidesNoOtherCause() {
+        assertThat(rulesByEntry(draft("check", "single-cluster-node"))).contains("QUO-02 NOD-09 GOAL-01", "CAP-01");
+        assertThat(draft("sweep", "single-cluster-node")).contains("The only cluster node is not counted");
+    }
+
+    @Test
+    void aFailureOfAllNodesLeavesNoSurvivorAndNoSecondWriter() {
+        assertThat(draft("check", "clinic-without-fencing")).contains("If power feed mains fails, all cluster nodes are down")
+                .doesNotContain("surviving", "once fencing is");
+        assertThat(draft("sweep", "clinic-without-fencing")).containsIgnoringWhitespaces("without two writers: mains.");
+    }
+
+    @Test
+    void aRiskToDataComesFirst() {
+        assertThat(rulesByEntry(Answer.to("check", "samples/review-me").out())).containsSubsequence("QUO-22", "REM-01", "NET-04");
     }
 
     @Test

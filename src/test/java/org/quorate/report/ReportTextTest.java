@@ -229,7 +229,7 @@ class ReportTextTest {
 
         assertThat(Stream.of(report.split("<tr", -1)).filter(row -> row.contains("Fix last: ")).collect(Collectors.joining()))
                 .contains("FEN-01", "maintenance").doesNotContain("QUO-22");
-        assertThat(text(report)).containsPattern("under Required fixes\\. Leave entry \\d and entry \\d until the others are fixed");
+        assertThat(text(report)).containsPattern("under Required fixes\\. Fix entry \\d and entry \\d last, or the cluster acts on");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
 import org.quorate.simulate.sweep.Fenceability;
@@ -55,6 +56,9 @@ final class FencingReport {
         }
         fencing.missingFact().ifPresent(lines::add);
         fencing.guests().ifPresent(lines::add);
+        if (!fencing.nodes().isEmpty() && fencing.nodes().stream().allMatch(each -> each.node().kind() == Node.Kind.REMOTE)) {
+            lines.add("The only cluster node is not counted, because no other node could fence it.");
+        }
         return lines;
     }
 

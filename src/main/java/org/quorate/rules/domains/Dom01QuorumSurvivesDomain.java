@@ -30,7 +30,8 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
     Dom01QuorumSurvivesDomain() {
         // Without quorum, nothing is fenced or recovered after the failure of the domain.
         super(declare("DOM-01").inputs(RequiredInputs.ANY_FILE.andCorosync()).missingData(MissingData.FAILURE_DOMAINS)
-                .coverage(Coverage.QUORUM).traits(Trait.ADVISED).suppresses(Trait.FENCING_METHOD, Trait.NO_FAILOVER_NODE));
+                .coverage(Coverage.QUORUM).traits(Trait.ADVISED, Trait.NO_MAJORITY)
+                .suppresses(Trait.FENCING_METHOD, Trait.NO_FAILOVER_NODE));
     }
 
     @Override
@@ -70,10 +71,11 @@ final class Dom01QuorumSurvivesDomain extends BuiltInRule implements Requirement
         if (after.isQuorate()) {
             return Stream.empty();
         }
-        int left = left(after);
-        Problem problem = Problem.of("If %s fails, the cluster loses quorum: the largest partition has %s (%d required)."
-                .formatted(domain, Count.of(left, "vote"), votes.quorum()), domain.element())
-                .because("Quorum requires %d of %d expected votes. Without it, the surviving nodes cannot recover resources."
+        String impact = facts.members().alive(outage.numbers()).isEmpty() ? "all cluster nodes are down"
+                : "the cluster loses quorum: the largest partition has %s (%d required)"
+                        .formatted(Count.of(left(after), "vote"), votes.quorum());
+        Problem problem = Problem.of("If %s fails, %s.".formatted(domain, impact), domain.element())
+                .because("Quorum requires %d of %d expected votes. Without it, no node can recover resources."
                         .formatted(votes.quorum(), votes.expected()));
         for (String reason : cutOffQuorumDevice(facts, outage)) {
             problem = problem.because(reason);

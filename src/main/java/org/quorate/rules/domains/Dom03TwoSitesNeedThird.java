@@ -9,9 +9,12 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
+import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.model.SiteLink;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
@@ -58,6 +61,12 @@ final class Dom03TwoSitesNeedThird extends BuiltInRule implements RequirementRul
     @Override
     public boolean predicts(Facts facts, GoalCause missed) {
         return missed.example().kind() == FailureKind.SITE && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
+    }
+
+    @Override
+    public boolean explains(Finding own, Finding other, Design design) {
+        return other.has(Trait.NO_MAJORITY) && other.subjects().stream()
+                .anyMatch(id -> own.subjects().contains(id) || design.topology().find(id, SiteLink.class).isPresent());
     }
 
     /// With `two_node`, either node keeps quorum. That helps only if it can fence the other site, as through a cloud's API.

@@ -14,6 +14,7 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
+import org.quorate.model.SiteLink;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Harm;
@@ -21,6 +22,7 @@ import org.quorate.rules.RequirementRule;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.simulate.whatif.placement.FateReason;
 
 /// Finds the finding of another rule that already reports the cause of a missed goal.
 record ReportedCause(Facts facts, GoalCause cause) {
@@ -54,21 +56,28 @@ record ReportedCause(Facts facts, GoalCause cause) {
         Coverage coverage = rule.coverage(facts);
         boolean isDown = !Collections.disjoint(finding.subjects(), down);
         boolean isNodeLoss = cause.misses().stream().anyMatch(miss -> miss.kind() == FailureKind.NODES);
+        boolean isOnlyNodeLost = cause.example().kind() == FailureKind.HOST && facts.nodes().clusterNodes().size() == 1
+                && facts.nodes().clusterNodes().getFirst().machine().filter(down::contains).isPresent();
+        boolean isPathLoss = cause.example().kind() == FailureKind.NETWORK
+                || down.stream().allMatch(id -> facts.topology().find(id, SiteLink.class).isPresent());
+        boolean isUnnoticed = cause.chain().root().names().contains(new FateReason.Unnoticed(Optional.empty()).word());
         boolean leavesNoNode =
                 concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
         return switch (cause.chain().root().kind()) {
             case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss)
                     || (finding.has(Trait.VOTES_FAIL_TOGETHER) && down.containsAll(finding.subjects()));
             // After another kind of failure, only the missed goal names the switches that fail with it.
-            case PATH ->
-                    cause.example().kind() == FailureKind.NETWORK && coverage == Coverage.QUORUM && finding.has(Trait.ADVISED) && isDown;
+            case PATH -> isPathLoss && coverage == Coverage.QUORUM && finding.has(Trait.ADVISED) && isDown;
             case FENCING ->
                     coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
             case CAPACITY -> (finding.has(Trait.LACKS_CAPACITY) && concernsService(finding)) || leavesNoNode;
-            case NODES -> (finding.has(Trait.ONE_PLACE) && concernsService(finding)) || leavesNoNode;
-            case BAN, RESOURCE, INSTANCES, STRATEGY, CONSTRAINT, SETTING, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS -> leavesNoNode;
+            case NODES -> (finding.has(Trait.ONE_PLACE) && concernsService(finding)) || leavesNoNode
+                    || (finding.has(Trait.TOO_FEW_VOTES) && isOnlyNodeLost);
+            case SETTING ->
+                    isUnnoticed ? finding.has(Trait.UNMONITORED) && finding.subjects().stream().anyMatch(this::isLink) : leavesNoNode;
+            case BAN, RESOURCE, INSTANCES, STRATEGY, CONSTRAINT, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS -> leavesNoNode;
             case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
             case THRESHOLD, RACE, TIME, DEPENDENCY, WITNESS, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };

@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.ManagementNode;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
@@ -13,7 +14,7 @@ import org.quorate.rules.Problem;
 final class Nod09SingleNode extends BuiltInRule {
 
     Nod09SingleNode() {
-        super(declare("NOD-09").coverage(Coverage.WARNINGS));
+        super(declare("NOD-09").coverage(Coverage.WARNINGS).traits(Trait.TOO_FEW_VOTES));
     }
 
     @Override

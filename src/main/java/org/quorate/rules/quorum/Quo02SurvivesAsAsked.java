@@ -5,7 +5,9 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Trait;
+import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.BuiltInRule;
 import org.quorate.rules.Coverage;
@@ -37,6 +39,11 @@ final class Quo02SurvivesAsAsked extends BuiltInRule implements RequirementRule 
         boolean isNeverQuorate = tolerated.isEmpty();
         boolean isAffected = kind == FailureKind.NODES || (kind == FailureKind.HOST && (isNeverQuorate || tolerated.getAsInt() == 0));
         return isAffected && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
+    }
+
+    @Override
+    public boolean explains(Finding own, Finding other, Design design) {
+        return other.has(Trait.TOO_FEW_VOTES) && !other.rule().equals(id());
     }
 
     @Override

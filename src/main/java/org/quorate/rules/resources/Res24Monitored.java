@@ -10,6 +10,7 @@ import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
@@ -27,7 +28,7 @@ final class Res24Monitored extends BuiltInRule {
 
     Res24Monitored() {
         super(declare("RES-24").inputs(RequiredInputs.CIB.only(ClusterPart.PARAMETERS)).coverage(Coverage.WARNINGS)
-                .caseImpact(GoalImpact.HARMLESS, "fence-device"));
+                .caseImpact(GoalImpact.HARMLESS, "fence-device").traits(Trait.UNMONITORED));
     }
 
     /// Resources of one agent are one problem.

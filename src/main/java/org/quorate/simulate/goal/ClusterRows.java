@@ -49,7 +49,8 @@ public record ClusterRows(Facts facts) {
 
     private String sites(GoalColumn column) {
         long links = column.failures().stream().filter(failure -> failure.parts().stream().anyMatch(this::isSiteLink)).count();
-        return (column.failures().size() - links) + (links == 0 ? "" : ", and " + Count.of(links, "link"));
+        long sites = column.failures().size() - links;
+        return links == 0 ? String.valueOf(sites) : Count.of(sites, "site") + ", " + Count.of(links, "link");
     }
 
     private boolean isSiteLink(Part part) {
@@ -72,7 +73,7 @@ public record ClusterRows(Facts facts) {
             String limit = isRequiredDuringMaintenance(matrix, column.kind()) ? "if all nodes run" : isAssumed ? "as assumed" : "";
             return column.failures().isEmpty() ? NOTHING : new Entry("Kept", limit);
         }
-        return new Entry("Lost", lost.getFirst().label() + (lost.size() > 1 ? " +" + (lost.size() - 1) : ""));
+        return new Entry("Lost", lost.getFirst().label() + (lost.size() > 1 ? ", %d more".formatted(lost.size() - 1) : ""));
     }
 
     /// Whether cells of a column also include failures during maintenance.

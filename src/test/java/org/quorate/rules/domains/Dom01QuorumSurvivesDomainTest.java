@@ -25,9 +25,9 @@ class Dom01QuorumSurvivesDomainTest {
     }
 
     @Test
-    void oneVoteIsNeeded() {
+    void noVoteIsLeftIfAllNodesAreDown() {
         RuleVerdict.of(rule, Designs.cluster().rack("A").hosts(2).place("host1", "A").place("host2", "A").quorum("two_node", "1"))
-                .finds(on("A").stating("0", "1"));
+                .finds(on("A"));
     }
 
     @Test

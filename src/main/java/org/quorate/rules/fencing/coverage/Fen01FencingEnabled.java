@@ -40,7 +40,7 @@ final class Fen01FencingEnabled extends BuiltInRule {
         List<String> uncovered = facts.nodes().clusterNodes().stream().map(Node::name).toList();
         if (!facts.fencing().hasMeans() || uncovered.isEmpty()) {
             return Stream.of(facts.fencing().hasMeans() ? problem
-                    : problem.because("No node has a fence device yet. Configure one first, or no resource starts once fencing is enabled."));
+                    : problem.because("No node has a fence device yet."));
         }
         return Stream.of(problem.because("%s %s no fence device yet. Configure one first, or a failure of %s blocks recovery."
                 .formatted(Names.listed(uncovered, 4), Count.form(uncovered.size(), "has", "have"),

@@ -2,6 +2,7 @@ package org.quorate.rules.remote.names;
 
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
@@ -14,7 +15,7 @@ import org.quorate.rules.remote.FreeName;
 final class Rem01GuestNotItsVm extends BuiltInRule {
 
     Rem01GuestNotItsVm() {
-        super(declare("REM-01").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE));
+        super(declare("REM-01").goalImpact(GoalImpact.ANY).fixExemption(FixExemption.REPAIRS_NODE).traits(Trait.ENDANGERS_DATA));
     }
 
     @Override

@@ -171,7 +171,9 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
 
     public List<String> otherFailures() {
         List<String> sentences = new ArrayList<>();
-        List<GoalMiss> rest = misses.stream().filter(miss -> !label(miss).equals(label(example()))).toList();
+        List<GoalMiss> others = misses.stream().filter(miss -> !label(miss).equals(label(example()))).toList();
+        // A larger failure can also stop the second writer.
+        List<GoalMiss> rest = others.stream().filter(miss -> hasTwoWriters(miss) || !hasTwoWriters(example())).toList();
         Set<String> direct = labels(rest.stream().filter(miss -> miss.trial().preparation().isEmpty()).toList());
         if (!direct.isEmpty()) {
             sentences.add("Other failures that miss the goal: %s.".formatted(Ranges.sorted(direct)));
@@ -180,7 +182,16 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         if (!prepared.isEmpty()) {
             sentences.add("Other failures that miss the goal%s: %s.".formatted(condition(prepared), Ranges.sorted(labels(prepared))));
         }
+        Set<String> milder = new HashSet<>(labels(others));
+        milder.removeAll(labels(rest));
+        if (!milder.isEmpty()) {
+            sentences.add("Failures that miss the goal without two writers: %s.".formatted(Ranges.sorted(milder)));
+        }
         return sentences;
+    }
+
+    private static boolean hasTwoWriters(GoalMiss miss) {
+        return miss.trial().effect().state() == ServiceEffect.State.TWO_WRITERS;
     }
 
     /// Says what precedes some failures, because they may meet the goal in the start state.

@@ -28,9 +28,10 @@ record StopCauses(Facts facts, Outcome outcome, ChainBuilder chain) {
             return chain.end(Kind.THRESHOLD, List.of(limit.get()), Phrase.of("%s %s", resource.name(), text));
         }
         String text = reason.text() + (kind == Kind.CAPACITY ? shortage(resource) : "");
-        chain.add(resource, "cannot run: " + text);
+        String state = reason instanceof FateReason.Unnoticed ? "is not recovered" : "cannot run";
+        chain.add(resource, state + ": " + text);
         return chain.end(kind, kind == Kind.CAPACITY ? List.of() : List.of(resource.name(), reason.word()),
-                Phrase.of("%s cannot run: %s", resource.name(), text));
+                Phrase.of("%s %s: %s", resource.name(), state, text));
     }
 
     private Optional<String> threshold(Resource resource) {

@@ -237,7 +237,7 @@ public sealed interface FateReason {
             case LeftBlocked _ -> Phrase.of("the stop has failed, which blocks recovery until a cleanup");
             case Unnoticed(Optional<String> remote) ->
                     remote.map(node -> Phrase.of("the loss of %s is not detected because its connection has no monitor", node))
-                            .orElseGet(() -> Phrase.of("the failure is not detected because no monitor is configured"));
+                            .orElseGet(() -> Phrase.of("no monitor detects the failure"));
             case LossIgnored(String remote, String onFail) ->
                     Phrase.of("the monitor of the connection to %s has on-fail=%s, so the node is not fenced", remote, onFail);
             case MachineDead _ -> Phrase.of("the host or VM is down");
