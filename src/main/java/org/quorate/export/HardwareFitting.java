@@ -18,6 +18,7 @@ import org.quorate.drawing.scene.Overlay;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -112,9 +113,16 @@ final class HardwareFitting {
         return Optional.empty();
     }
 
-    private static Set<ElementId> named(FittedPicture fitted) {
-        return fitted.targets().stream().filter(FittedPicture.Target::isNamed).flatMap(target -> target.id().element().stream())
-                .collect(Collectors.toCollection(HashSet::new));
+    /// A VM that is one row names a service which has no box.
+    private Set<ElementId> named(FittedPicture fitted) {
+        Set<ElementId> named = fitted.targets().stream().filter(FittedPicture.Target::isNamed)
+                .flatMap(target -> target.id().element().stream()).collect(Collectors.toCollection(HashSet::new));
+        for (Shape shape : fitted.groups().stream().flatMap(group -> group.shapes().stream()).toList()) {
+            if (shape instanceof Shape.Text text) {
+                facts.resources().find(text.text()).ifPresent(resource -> named.add(resource.id()));
+            }
+        }
+        return named;
     }
 
     private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes) {

@@ -3,6 +3,7 @@ package org.quorate.drawing.look;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.scene.Directory;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
@@ -26,6 +27,10 @@ public final class BoxNames {
 
     public String of(Placed placed) {
         return directory.name(placed.box());
+    }
+
+    boolean isRemote(Placed machine) {
+        return directory.role(machine.box()) == MachineRole.REMOTE;
     }
 
     /// The name or its abbreviation; empty if neither fits the width.

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.scene.Directory;
@@ -53,7 +54,8 @@ public final class ContainerLook implements Look {
         double x = names.write(placed, 46, 18.5, Font.text(placed.kind() == Kind.SITE ? 14 : 12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {
             List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(siteTerm(placed)) : List.of());
-            parts.addAll(scene.arrangement().isExcerpt() ? List.of() : places(placed.box()));
+            parts.addAll(scene.arrangement().isExcerpt()
+                    ? Stream.of(directory.omittedHosts(placed.box())).filter(words -> !words.isEmpty()).toList() : places(placed.box()));
             pen.parts(x + 8, 18.2, parts, Font.text(11, Weight.REGULAR), Token.MUTED, right);
         }
     }

@@ -23,11 +23,13 @@ public final class HostLook implements Look {
     private final Directory directory;
     private final BoxNames names;
     private final PortRow portRow;
+    private final Prospect prospect;
 
     public HostLook(Scene scene, Directory directory, BoxNames names, Prospect prospect) {
         this.scene = scene;
         this.directory = directory;
         this.names = names;
+        this.prospect = prospect;
         this.portRow = new PortRow(scene, directory, prospect.now().moves());
     }
 
@@ -45,7 +47,9 @@ public final class HostLook implements Look {
         names.write(placed, 40, 20, Font.text(14.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read
         double second = 35 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
-        pen.parts(40, second, second(id, node), Font.text(10.5, Weight.REGULAR), aside ? Token.MUTED : role.ink(), tag(node, right, pen));
+        boolean sharesLine = names.isRemote(placed) && prospect.now().of(placed.id()).isPresent();
+        List<String> parts = sharesLine ? List.of(role.role().term()) : second(id, node);
+        pen.parts(40, second, parts, Font.text(10.5, Weight.REGULAR), aside ? Token.MUTED : role.ink(), tag(node, right, pen));
         if (!placed.box().folded() && placed.box().hasFoot()) {
             portRow.draw(placed, pen);
         }

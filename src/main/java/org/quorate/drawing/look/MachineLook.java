@@ -1,5 +1,6 @@
 package org.quorate.drawing.look;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,8 +70,10 @@ public final class MachineLook implements Look {
     private void texts(Placed placed, ElementId id, RoleLook look, Pen pen) {
         MachineRole role = look.role();
         Optional<Node> voter = directory.node(id).filter(node -> node.kind() != Node.Kind.GUEST);
-        boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent()
-                || otherName(placed, role).isPresent());
+        // A tag takes the place of the role beside the name.
+        boolean isTagged = prospect.now().of(placed.id()).isPresent();
+        boolean hasTwoRows = !placed.compact() && (isTagged || voter.isPresent() || !ports(id).isEmpty()
+                || directory.address(id).isPresent() || otherName(placed, role).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
         pen.icon(9, placed.compact() ? middle - 8 : 10, 16, look.vmIcon(), look.ink());
         Optional<NodeShield> shield = voter.flatMap(node -> NodeShield.of(placed, node, scene.facts()));
@@ -85,11 +88,11 @@ public final class MachineLook implements Look {
             return;
         }
         double second = 29.5 + (pen.view().text(10) - 10) / 2;
-        if (voter.isPresent()) {
+        if (voter.isPresent() || isTagged) {
             double afterRole = pen.whole(TEXT, second, role.term(), ROLE, look.ink(), pen.width() - 6);
-            List<String> parts = Stream.concat(Stream.of(directory.voteWords(voter.get())), directory.address(id).stream()).toList();
+            List<String> parts = Stream.concat(voter.map(directory::voteWords).stream(), directory.address(id).stream()).toList();
             pen.parts(afterRole + 6, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
-            ports(id, 10, pen.height() - 9, pen);
+            voter.ifPresent(_ -> ports(id, 10, pen.height() - 9, pen));
             return;
         }
         double beforeRole = pen.textEnd(right, middle + 4, role.term(), ROLE, look.ink(), x);
@@ -137,7 +140,7 @@ public final class MachineLook implements Look {
         return right - 18;
     }
 
-    /// What is inside of a machine that is drawn as one row: the first service and how many more, else its icon.
+    /// What is inside of a machine that is drawn as one row: its services, else one and how many more, else its icon.
     /// The services of a machine that is on its way up appear when they run.
     private void content(Box box, double left, double baseline, double right, double size, Pen pen) {
         int count = box.children().size();
@@ -147,11 +150,18 @@ public final class MachineLook implements Look {
             return;
         }
         Font font = Font.text(size, Weight.REGULAR);
-        String first = box.children().getFirst().id().element().flatMap(scene.topology()::find).orElseThrow().name();
-        if (pen.whole(left, baseline, count == 1 ? first : first + "  +" + (count - 1), font, Token.INK, right) == left
-                && left + size <= right) {
+        List<String> services = box.children().stream().flatMap(child -> child.id().element().flatMap(scene.topology()::find).stream())
+                .map(Element::name).sorted(Comparator.comparing(service -> !hasMovedIn(service, box))).toList();
+        String all = String.join(", ", services);
+        String words = count == 1 || left + pen.textWidth(all, font) <= right ? all : services.getFirst() + "  +" + (count - 1);
+        if (pen.whole(left, baseline, words, font, Token.INK, right) == left && left + size <= right) {
             pen.icon(left, baseline - 0.87 * size, size, sign(box), Token.SVC);
             pen.whole(left + size + 1, baseline, count == 1 ? "" : "×" + count, font, Token.MUTED, right);
         }
+    }
+
+    private boolean hasMovedIn(String service, Box machine) {
+        Optional<String> node = machine.id().element().flatMap(directory::node).map(Node::name);
+        return scene.arrangement().placement().node(service).filter(usual -> !node.equals(Optional.of(usual))).isPresent();
     }
 }

@@ -41,7 +41,7 @@ public final class StandingLook {
     public StandingLook(Scene scene, Prospect prospect, TextMeasure measure, BoxNames names) {
         this.scene = scene;
         this.prospect = prospect;
-        this.tags = new StandingTags(measure, names::of);
+        this.tags = new StandingTags(measure, names::of, names::isRemote);
         this.measure = measure;
     }
 

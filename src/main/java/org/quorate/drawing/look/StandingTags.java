@@ -2,7 +2,9 @@ package org.quorate.drawing.look;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.MachineRole;
 import org.quorate.drawing.scene.Summary;
 import org.quorate.drawing.scene.ZoomedArrangement;
 import org.quorate.drawing.shape.Font;
@@ -34,8 +36,10 @@ public final class StandingTags {
 
     private final TextMeasure measure;
     private final Function<Placed, String> names;
+    private final Predicate<Placed> isRemote;
 
-    StandingTags(TextMeasure measure, Function<Placed, String> names) {
+    StandingTags(TextMeasure measure, Function<Placed, String> names, Predicate<Placed> isRemote) {
+        this.isRemote = isRemote;
         this.measure = measure;
         this.names = names;
     }
@@ -112,9 +116,9 @@ public final class StandingTags {
         }
         double words = wanted(standing, view);
         return switch (placed.kind()) {
-            case HOST -> row(placed, seen);
+            case HOST -> afterRole(placed, row(placed, seen), view);
             case SITE, RACK -> inHeading(placed, beside(placed, words, 5, 18), view);
-            case VM -> beside(placed, words, placed.compact() ? 5 : 9, Math.min(18, box.height() - 2));
+            case VM -> beside(placed, words, placed.compact() ? 5 : 3, Math.min(18, box.height() - 2));
             case SERVICE, GROUP -> afterName(placed, beside(placed, words, 4, Math.min(18, box.height() - 4)), standing, view);
             case PDU -> beside(placed, words, 0, box.height()).moved(box.right() - placed.bounds().right(), 0);
             case NETWORK -> afterName(placed, beside(placed, words, 0, box.height()), standing, view);
@@ -147,6 +151,15 @@ public final class StandingTags {
             return new Rect(box.x() + 36, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - CardPorts.room(placed) - 42, 17);
         }
         return new Rect(box.x() + 10, box.bottom() - Sizes.foot(placed.box()) - 28, box.width() - CardPorts.room(placed) - 20, 22);
+    }
+
+    /// A remote node has no row to spare, so its tag shares the line of its role.
+    private Rect afterRole(Placed host, Rect row, View view) {
+        if (!isRemote.test(host) || row.y() > host.bounds().y() + Sizes.HOST_HEADER) {
+            return row;
+        }
+        double role = (measure.width(MachineRole.REMOTE.term(), Font.text(view.text(10.5), Weight.REGULAR)) + 9) * view.unit();
+        return new Rect(row.x() + role, row.y(), row.width() - role, row.height());
     }
 
     /// Switches and trunks use the right end of a heading, so there the tag follows the name.

@@ -162,7 +162,8 @@ final class Cards {
     private String counted(Placed box) {
         List<String> counts = new ArrayList<>();
         if (box.kind() == Kind.SITE || box.kind() == Kind.RACK) {
-            return box.isClosed() ? Term.HOST.counted(box.box().count(Kind.HOST)) : "";
+            String omitted = arrangement.isExcerpt() ? directory.omittedHosts(box.box()) : "";
+            return box.isClosed() ? Term.HOST.counted(box.box().count(Kind.HOST)) : omitted;
         }
         for (Kind kind : List.of(Kind.VM, Kind.SERVICE)) {
             List<Box> all = box.box().children().stream()

@@ -16,6 +16,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
@@ -192,6 +193,13 @@ public final class Directory {
     /// Returns the role and the votes of a node: "cluster node", "1 vote".
     public List<String> roleAndVotes(Node node) {
         return List.of(role(box(node)).term(), voteWords(node));
+    }
+
+    /// Returns `4 other hosts` for a rack of which an excerpt omits some; otherwise an empty text.
+    public String omittedHosts(Box rack) {
+        long all = topology.all(Host.class).filter(host -> host.place().equals(rack.id().element())).count();
+        long omitted = rack.kind() == Box.Kind.RACK ? all - rack.count(Box.Kind.HOST) : 0;
+        return omitted > 0 ? Count.of(omitted, omitted < all ? "other host" : "host") : "";
     }
 
     /// A node whose votes do not count now still differs from one that never has a vote.

@@ -50,6 +50,8 @@ public final class StandingsReading {
     private final Map<BoxId, List<Arrival>> arrivals = new LinkedHashMap<>();
     private final List<Move> moves = new ArrayList<>();
     private final InstanceBoxes boxes;
+    /// By node. A fencing that has failed stays `WAITING`.
+    private final Map<String, Progress> fencings = new LinkedHashMap<>();
     /// machines that run elsewhere now, and where
     private final Map<BoxId, Placed> gone = new LinkedHashMap<>();
 
@@ -57,6 +59,12 @@ public final class StandingsReading {
         this.facts = snapshot.facts();
         this.arrangement = arrangement;
         boxes = new InstanceBoxes(arrangement, snapshot);
+        snapshot.targets().forEach(each -> note(each.fencing().node(), each.progress(), each.fencing().possible()));
+        snapshot.guestTargets().forEach(each -> note(each.fencing().node(), each.progress(), each.fencing().isPossible()));
+    }
+
+    private void note(String node, Progress fencing, boolean isPossible) {
+        fencings.put(node, fencing == Progress.SETTLED && !isPossible ? Progress.WAITING : fencing);
     }
 
     /// How everything stands at the moment of a snapshot.
@@ -270,12 +278,23 @@ public final class StandingsReading {
                 states.put(box.id(), new Standing(State.WAITING, "waiting to start", "waiting"));
             } else if (at.isEmpty() && fate.from().filter(this::livesOn).isPresent()) {
                 states.putIfAbsent(box.id(), new Standing(State.CUT_OFF, "may still run"));
+            } else if (at.isEmpty() && box.kind() != Box.Kind.VM && fate.from().filter(fencings::containsKey).isPresent()) {
+                fate.from().map(fencings::get).ifPresent(fencing -> states.putIfAbsent(box.id(), onLostNode(fencing)));
             } else if (at.isEmpty()) {
                 fate.from().ifPresent(node -> states.putIfAbsent(box.id(), snapshot.isGone(node) ? new Standing(State.DEAD, "down with " + node, "down") : new Standing(State.DEAD, "failed")));
             } else if (starts || run.progress() == Progress.SETTLED && (fate.turn() != Turn.KEPT || disturbed)) {
                 states.put(box.id(), starts ? new Standing(State.STARTING, fate.turn() == Turn.PROMOTED ? "promoting" : "starting") : new Standing(State.RECOVERED, word(fate.turn())));
             }
         });
+    }
+
+    /// Says what the cluster knows of a resource while it fences the resource's node.
+    private static Standing onLostNode(Progress fencing) {
+        return switch (fencing) {
+            case UNTOUCHED, UNNOTICED -> new Standing(State.DEAD, "loss not detected", "undetected");
+            case WAITING, STARTING -> new Standing(State.DEAD, "may still run");
+            case SETTLED -> new Standing(State.DEAD, "stopped by fencing", "stopped");
+        };
     }
 
     private static String word(Turn turn) {

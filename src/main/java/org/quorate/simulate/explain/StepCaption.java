@@ -3,13 +3,19 @@ package org.quorate.simulate.explain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.Lane;
 import org.quorate.simulate.whatif.timeline.StepChange;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.text.Count;
 import org.quorate.text.Groups;
 
 /// Tells simultaneous steps of a timeline as one, beside a picture.
@@ -65,7 +71,7 @@ public record StepCaption(String sentence, String moves, String purpose) {
     }
 
     private static Optional<FencingOutcome> fencing(TimelineStep step, Outcome outcome) {
-        return step.kind() != TimelineStep.Kind.FENCING || step.isGuestFencing() ? Optional.empty()
+        return step.kind() != Kind.FENCING || step.isGuestFencing() ? Optional.empty()
                 : outcome.fenced().stream().filter(fencing -> step.lane().names().contains(fencing.node())).findFirst();
     }
 
@@ -73,8 +79,25 @@ public record StepCaption(String sentence, String moves, String purpose) {
         if (step.isGuestFencing()) {
             return "A guest needs no fence device: the cluster stops its VM or fences its host.";
         }
-        return step.kind() == TimelineStep.Kind.FENCING ? "Until a node is fenced, it may still run its resources and write their data."
+        return step.kind() == Kind.FENCING ? "Until a node is fenced, it may still run its resources and write their data."
                 : "";
+    }
+
+    /// Names the last fencing at whose end a resource begins to start. Returns an empty text if there is none.
+    public static String awaitedFencing(Facts facts, Outcome outcome) {
+        Set<Long> starts = outcome.timeline().stream().filter(step -> step.kind() == Kind.MACHINES || step.kind() == Kind.SERVICES)
+                .map(TimelineStep::begin).collect(Collectors.toSet());
+        List<TimelineStep> awaited = outcome.timeline().stream().filter(step -> fencing(step, outcome).isPresent())
+                .filter(step -> step.ending() == Ending.DONE && starts.contains(step.typical())).toList();
+        if (awaited.isEmpty()) {
+            return "";
+        }
+        long end = awaited.getLast().typical();
+        List<String> nodes = awaited.stream().filter(step -> step.typical() == end).flatMap(step -> step.lane().names().stream()).toList();
+        boolean areRemote = facts.nodes().of(Node.Kind.REMOTE).map(Node::name).toList().containsAll(nodes);
+        String named = areRemote && nodes.size() > 1 ? Count.of(nodes.size(), "remote node") : StepChange.named(nodes, "node");
+        return "Recovery waits until %s %s fenced at %d s.".formatted(named, Count.form(nodes.size(), "is", "are"),
+                Downtime.toSeconds(end));
     }
 
     /// Returns the moves and the sentence in one line.

@@ -168,7 +168,7 @@ class StandingsTest {
         Fate inside = outcome.fates().stream().filter(fate -> fate.from().equals(Optional.of(guest)) && !fate.instance().equals(guest))
                 .findFirst().orElseThrow();
         Standings waiting = at(outcomes, time(outcome, TimelineStep.Kind.FENCING) - 1);
-        assertThat(says(waiting, inside.instance())).isEqualTo("DEAD down with " + guest);
+        assertThat(says(waiting, inside.instance())).isEqualTo("DEAD may still run");
         assertThat(waiting.of(arrangement.show(facts.resources().find(moved.instance()).orElseThrow().id()).orElseThrow().id()))
                 .contains(new Standing(Standing.State.DEAD, "down with node3", "down"));
     }
@@ -323,7 +323,7 @@ class StandingsTest {
         View view = View.at(0.45).withSpare(true);
         ZoomedArrangement seen = ZoomedArrangement.of(arrangement, design.topology(), facts).at(view);
         Placed host = seen.find(box("host:remote1").id()).orElseThrow();
-        Group tag = new StandingTags(FONTS, _ -> "remote1").state(host, standing, StandingTags.Style.SOLID, seen);
+        Group tag = new StandingTags(FONTS, _ -> "remote1", _ -> false).state(host, standing, StandingTags.Style.SOLID, seen);
         assertThat(seen.children(host)).isNotEmpty().noneMatch(child -> child.bounds().overlaps(tag.bounds()));
     }
 
@@ -467,7 +467,7 @@ class StandingsTest {
             if (end > service.bounds().right() - 23) {
                 break;
             }
-            assertThat(new StandingTags(FONTS, _ -> shown).state(service, standing, StandingTags.Style.SOLID, ZoomedArrangement.of(arrangement, design.topology(), facts)).bounds().x()).isGreaterThan(end);
+            assertThat(new StandingTags(FONTS, _ -> shown, _ -> false).state(service, standing, StandingTags.Style.SOLID, ZoomedArrangement.of(arrangement, design.topology(), facts)).bounds().x()).isGreaterThan(end);
         }
     }
 

@@ -29,6 +29,7 @@ public final class RecoveryOffer {
 
     private static final String RESTORE = "Restore";
     private static final String DISCARD = "Discard";
+    private static final String NOT_NOW = "Not now";
     private static final int NAMED = 8;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneId.systemDefault());
 
@@ -50,7 +51,7 @@ public final class RecoveryOffer {
         this.elsewhere = elsewhere;
     }
 
-    /// Asks about each, the latest first; nothing happens when there is none.
+    /// Asks about each, the latest first, until the user postpones one.
     public void make() {
         List<Leftover> differing = new ArrayList<>();
         for (Leftover leftover : leftovers()) {
@@ -61,17 +62,22 @@ public final class RecoveryOffer {
             }
         }
         while (!differing.isEmpty()) {
-            ask(differing.removeFirst(), differing);
+            if (!ask(differing.removeFirst(), differing)) {
+                return;
+            }
         }
-        folder.unreadable().forEach(this::tell);
-    }
-
-    private void tell(RecoveryFolder.Unreadable lost) {
-        String text = "Unsaved changes%s cannot be restored: %s\n\nFix this file in a text editor, then restart Quorate to restore it:\n%s"
-                .formatted(lost.original().map(file -> " to " + file.getFileName()).orElse(""), lost.why(), lost.file());
-        if (dialogs.choose("Quorate did not close properly.", text, List.of("Not now", DISCARD)).equals(DISCARD)) {
+        for (RecoveryFolder.Unreadable lost : folder.unreadable()) {
+            if (!asksToDiscard(lost)) {
+                return;
+            }
             folder.forget(lost.id());
         }
+    }
+
+    private boolean asksToDiscard(RecoveryFolder.Unreadable lost) {
+        String text = "Unsaved changes%s cannot be restored: %s\n\nFix this file in a text editor, then restart Quorate to restore it:\n%s"
+                .formatted(lost.original().map(file -> " to " + file.getFileName()).orElse(""), lost.why(), lost.file());
+        return dialogs.choose("Quorate did not close properly.", text, List.of(NOT_NOW, DISCARD)).equals(DISCARD);
     }
 
     /// Restores the latest edits of a file; empty: there are none.
@@ -93,15 +99,19 @@ public final class RecoveryOffer {
         }
     }
 
-    private void ask(Leftover leftover, List<Leftover> following) {
+    /// Returns whether the user has decided.
+    private boolean ask(Leftover leftover, List<Leftover> following) {
         String warning = leftover.original().filter(Files::notExists).isPresent() ? "\n\n" + leftover.name() + " has been deleted or moved since."
                 : isChanged(leftover) ? "\n\n" + leftover.name() + " has changed on disk since. When you save, Quorate asks which version to keep." : "";
         String next = following.isEmpty() ? "" : "\n\nNext, you can restore " + Names.listed(following.stream().map(other -> other.nameAfter(leftover)).distinct().toList(), 3) + ".";
-        switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of(RESTORE, DISCARD, "Not now"))) {
+        switch (dialogs.choose("Quorate did not close properly.", text(leftover) + warning + next, List.of(RESTORE, DISCARD, NOT_NOW))) {
             case RESTORE -> restoreSomewhere(leftover);
             case DISCARD -> folder.forget(leftover);
-            default -> { }
+            default -> {
+                return false;
+            }
         }
+        return true;
     }
 
     private static boolean isChanged(Leftover leftover) {

@@ -45,7 +45,7 @@ final class QuestionPlayback implements Probe {
         this.canvas = canvas;
         this.clicked = clicked;
         playthrough = new Playthrough(session, tasks);
-        timeline = new TimelineBar(playthrough);
+        timeline = new TimelineBar(playthrough, List::of);
         playthrough.listen(this::draw);
     }
 

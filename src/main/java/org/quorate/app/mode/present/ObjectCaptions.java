@@ -74,7 +74,8 @@ record ObjectCaptions(Facts facts, Placement placement) {
             String doubt = switch (level.way().verdict().kind()) {
                 case WORKS -> "";
                 case CONDITIONAL -> " (conditional)";
-                case UNKNOWN, IMPOSSIBLE -> " (" + level.way().verdict().kind().label() + ")";
+                case UNKNOWN -> " (the design has too little data to verify that it works)";
+                case IMPOSSIBLE -> " (" + level.way().verdict().kind().label() + ")";
             };
             levels.add(number + String.join(", ", level.devices()) + doubt);
         }

@@ -97,6 +97,7 @@ public final class Presentation {
         });
         host.canvas().model().listen(this::refreshSoon);
         host.views().shownProperty().subscribe(this::refreshSoon);
+        host.whatIf().doubts().subscribe(this::refreshSoon);
         host.themes().themeProperty().subscribe(this::refreshSoon);
     }
 
@@ -217,10 +218,16 @@ public final class Presentation {
 
     /// Returns whether Enter has this meaning now.
     boolean failSelection() {
-        if (canFail() && !selection.isEmpty()) {
+        if (!canFail()) {
+            return false;
+        }
+        if (selection.isEmpty()) {
+            host.whatIf().restorable().ifPresentOrElse(failed -> selection.set(failed.id()), () -> say(HELP));
+        }
+        if (!selection.isEmpty()) {
             actions.run(Command.FAIL_SELECTION);
         }
-        return canFail();
+        return true;
     }
 
     List<Scenario> scenarios() {
@@ -295,6 +302,8 @@ public final class Presentation {
         List<String> details = new ArrayList<>(List.of(caption.detail(), picture.fitted().omitted()));
         if (host.whatIf().isOn() && !selection.isEmpty()) {
             details.addFirst("Press Enter to fail or restore " + selection.elements().getLast().name() + ".");
+        } else {
+            host.whatIf().restorable().ifPresent(failed -> details.add("Enter restores " + failed.name() + "."));
         }
         if (!picture.fitted().isReadable()) {
             details.add("This view is too large for the screen. Type a name to frame that object.");

@@ -54,6 +54,7 @@ import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
@@ -115,7 +116,7 @@ public final class WhatIfMode implements Mode {
         this.tasks = tasks;
         this.dialogs = dialogs;
         playthrough = new Playthrough(session, tasks, checkers);
-        timeline = new TimelineBar(playthrough);
+        timeline = new TimelineBar(playthrough, doubtsOfOutcomes::get);
         TimelineFolding folding = new TimelineFolding(timeline, views, canvas);
         session.listen((_, _) -> folding.request());
         events = new EventMenu(session, playthrough, dialogs);
@@ -146,6 +147,16 @@ public final class WhatIfMode implements Mode {
     private void narrowDoubts() {
         boolean showsFailure = playthrough.found().filter(FoundState::hasFailure).isPresent();
         doubtsOfOutcomes.set(doubts.get().isEmpty() || showsFailure ? List.of() : Doubts.about(playthrough.outcomes(), doubts.get(), playthrough.facts()));
+    }
+
+    public ObservableValue<List<Finding>> doubts() {
+        return doubtsOfOutcomes;
+    }
+
+    /// Returns the object that was failed last and is still failed. A lab has its own state.
+    public Optional<Element> restorable() {
+        return on && lab.isEmpty() ? playthrough.stillFailed(playthrough.instants().size()).reversed().stream().findFirst()
+                : Optional.empty();
     }
 
     /// Looks for doubts anew although the design is the same.

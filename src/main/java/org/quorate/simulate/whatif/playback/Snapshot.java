@@ -36,6 +36,8 @@ public final class Snapshot {
     private final List<Outcome> past;
     private final Outcome now;
     private final long millis;
+    /// The steps that end at this instant, but are told later.
+    private final List<TimelineStep> untold;
     private final long noticed;
     private final long counted;
     private final long planned;
@@ -44,7 +46,7 @@ public final class Snapshot {
     private final Supplier<List<CutFlow>> cutFlows;
     private final Map<String, Unavailable> unavailable = new HashMap<>();
 
-    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, Optional<Observed> observed,
+    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, List<TimelineStep> untold, Optional<Observed> observed,
                      Supplier<List<CutFlow>> cutFlows) {
         this.cutFlows = cutFlows;
         now.unavailable().forEach(each -> unavailable.put(each.instance(), each));
@@ -53,6 +55,7 @@ public final class Snapshot {
         this.past = past;
         this.now = now;
         this.millis = millis;
+        this.untold = untold;
         noticed = first(Kind.DETECTION, Kind.QUORUM);
         counted = first(Kind.QUORUM, Kind.DETECTION);
         planned = steps(Kind.PLAN).mapToLong(TimelineStep::typical).min().orElse(counted);
@@ -68,8 +71,17 @@ public final class Snapshot {
 
     /// @param cutFlows those of the last outcome, for callers that have computed them
     public static Snapshot of(Facts facts, List<Outcome> outcomes, long millis, Supplier<List<CutFlow>> cutFlows) {
-        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis, Optional.empty(),
-                cutFlows);
+        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis, List.of(),
+                Optional.empty(), cutFlows);
+    }
+
+    /// Returns the same instant after a step of the timeline, and before the steps that follow it without taking time.
+    public Snapshot upTo(int step) {
+        // The step of a blocked resource already tells the fencing that has failed.
+        boolean tellsFencing = now.timeline().get(step).kind() == Kind.LOSS;
+        List<TimelineStep> following = now.timeline().stream().skip(step + 1L)
+                .filter(each -> each.typical() == millis && !(tellsFencing && each.kind() == Kind.FENCING)).toList();
+        return new Snapshot(facts, past, now, millis, following, observed, cutFlows);
     }
 
     /// The progress of a real cluster, which replaces the reading of a timeline.
@@ -82,7 +94,7 @@ public final class Snapshot {
     ///
     /// @param now the result so far, without a timeline
     public static Snapshot observed(Facts facts, List<Outcome> past, Outcome now, long millis, Observed observed) {
-        return new Snapshot(facts, List.copyOf(past), now, millis, Optional.of(observed), List::of);
+        return new Snapshot(facts, List.copyOf(past), now, millis, List.of(), Optional.of(observed), List::of);
     }
 
     /// Whether it shows a real cluster. The scheduler's state and decision in the outcome then describe only the configuration.
@@ -167,7 +179,7 @@ public final class Snapshot {
 
     /// Whether nothing more will happen.
     public boolean isSettled() {
-        return observed.map(Observed::isStable).orElseGet(() -> now.timeline().stream().allMatch(step -> step.typical() <= millis));
+        return observed.map(Observed::isStable).orElseGet(() -> now.timeline().stream().allMatch(this::isDone));
     }
 
     /// Whether the cluster knows what it has lost.
@@ -182,7 +194,7 @@ public final class Snapshot {
 
     /// Whether the votes are those of the new membership.
     public boolean isCounted() {
-        return millis >= counted;
+        return hasReached(counted, Kind.QUORUM);
     }
 
     /// Where the votes stand: until they are counted anew, as before.
@@ -199,9 +211,9 @@ public final class Snapshot {
     public List<GuestTarget> guestTargets() {
         List<GuestTarget> guests = new ArrayList<>();
         for (GuestFencing guest : now.fencedGuests()) {
-            long at = steps(Kind.FENCING).filter(step -> step.lane().names().contains(guest.label())).mapToLong(TimelineStep::typical)
-                    .max().orElse(0);
-            Progress progress = millis >= at ? Progress.SETTLED : isNoticed(lost(guest.host())) ? Progress.WAITING : Progress.UNNOTICED;
+            List<TimelineStep> own = steps(Kind.FENCING).filter(step -> step.lane().names().contains(guest.label())).toList();
+            long at = own.stream().mapToLong(TimelineStep::typical).max().orElse(0);
+            Progress progress = areDone(own) ? Progress.SETTLED : isNoticed(lost(guest.host())) ? Progress.WAITING : Progress.UNNOTICED;
             guests.add(new GuestTarget(guest, progress, at));
         }
         return guests;
@@ -209,7 +221,7 @@ public final class Snapshot {
 
     /// Whether the cluster has planned what to do.
     public boolean isPlanned() {
-        return millis >= planned;
+        return hasReached(planned, Kind.PLAN);
     }
 
     /// Each instance that runs or ran, in the order of the configuration.
@@ -240,8 +252,10 @@ public final class Snapshot {
     }
 
     private Target target(FencingOutcome fencing) {
-        long at = steps(Kind.FENCING).filter(step -> step.elements().contains(fencing.element())).mapToLong(TimelineStep::typical).max().orElse(0);
-        return new Target(fencing, millis >= at ? Progress.SETTLED : millis >= noticed(fencing.element()) ? Progress.WAITING : Progress.UNNOTICED, at);
+        List<TimelineStep> own = steps(Kind.FENCING).filter(step -> step.elements().contains(fencing.element())).toList();
+        long at = own.stream().mapToLong(TimelineStep::typical).max().orElse(0);
+        return new Target(fencing, areDone(own) ? Progress.SETTLED
+                : millis >= noticed(fencing.element()) ? Progress.WAITING : Progress.UNNOTICED, at);
     }
 
     /// when the cluster knows that a node is lost: a remote node is noticed by itself
@@ -256,8 +270,8 @@ public final class Snapshot {
     private Run run(Fate fate) {
         List<TimelineStep> own = steps(fate);
         List<TimelineStep> starts = own.stream().filter(step -> step.kind() != Kind.STOP && step.kind() != Kind.LOSS).toList();
-        long done = own.stream().filter(step -> step.kind() != Kind.STOP).mapToLong(TimelineStep::typical).max().orElse(planned);
-        if (fate.turn() == Turn.KEPT || millis >= done) {
+        List<TimelineStep> results = own.stream().filter(step -> step.kind() != Kind.STOP).toList();
+        if (fate.turn() == Turn.KEPT || (results.isEmpty() ? isPlanned() : areDone(results))) {
             return new Run(fate, Progress.SETTLED, fate.to(), List.of());
         }
         if (fate.turn() == Turn.PROMOTED || fate.turn() == Turn.DEMOTED || fate.turn() == Turn.MIGRATED) {
@@ -268,10 +282,10 @@ public final class Snapshot {
         }
         Optional<TimelineStep> failure = failure(fate.resource()).or(() -> fate.from().flatMap(this::machine).flatMap(this::failure));
         if (failure.isPresent()) {
-            return new Run(fate, millis >= failure.get().typical() ? Progress.WAITING : Progress.UNNOTICED, Optional.empty(), List.of());
+            return new Run(fate, isDone(failure.get()) ? Progress.WAITING : Progress.UNNOTICED, Optional.empty(), List.of());
         }
         Optional<String> lost = fate.from().flatMap(this::lost);
-        boolean stopped = own.stream().anyMatch(step -> step.kind() == Kind.STOP && millis >= step.typical());
+        boolean stopped = own.stream().anyMatch(step -> step.kind() == Kind.STOP && isDone(step));
         boolean runsOn = fate.from().filter(this::isAlive).isPresent() && (lost.isEmpty() || !isNoticed(lost) && lost.filter(this::isAlive).isPresent());
         if (runsOn && !stopped) {
             return new Run(fate, Progress.UNTOUCHED, fate.from(), List.of());
@@ -281,7 +295,19 @@ public final class Snapshot {
 
     /// A step begins at the instant at which its cause ends. That instant shows the cause alone: fencing first, then the start.
     private boolean hasBegun(TimelineStep step) {
-        return millis > step.begin() || millis >= step.typical();
+        return millis > step.begin() || isDone(step);
+    }
+
+    private boolean isDone(TimelineStep step) {
+        return millis >= step.typical() && !untold.contains(step);
+    }
+
+    private boolean areDone(List<TimelineStep> steps) {
+        return steps.stream().allMatch(this::isDone);
+    }
+
+    private boolean hasReached(long time, Kind kind) {
+        return millis > time || (millis == time && untold.stream().noneMatch(step -> step.kind() == kind));
     }
 
     /// Whether an instance only awaits its start: it was stopped cleanly, or the VM of its guest node is on its way up or back.
@@ -290,8 +316,13 @@ public final class Snapshot {
             return false;
         }
         Optional<Fate> machine = run.fate().from().flatMap(this::machine).flatMap(now::fate).filter(fate -> fate.turn() != Turn.KEPT);
-        return run.fate().to().isPresent() && (machine.filter(fate -> run(fate).node().isPresent()).isPresent()
-                || steps(run.fate()).stream().anyMatch(step -> step.kind() == Kind.STOP && millis >= step.typical()));
+        return run.fate().to().isPresent() && (machine.map(this::run).filter(Snapshot::isUpAgain).isPresent()
+                || steps(run.fate()).stream().anyMatch(step -> step.kind() == Kind.STOP && isDone(step)));
+    }
+
+    /// The connection to a lost remote node still counts as running until its stop.
+    private static boolean isUpAgain(Run machine) {
+        return machine.progress() != Progress.UNTOUCHED && machine.node().isPresent();
     }
 
     /// the resource that brings a remote or guest node

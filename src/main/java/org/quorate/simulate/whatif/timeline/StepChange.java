@@ -55,7 +55,7 @@ public record StepChange(List<Move> moves, String sentence, Optional<Plural> plu
             if (from.isEmpty()) {
                 started.add(name(start) + " on " + start.place());
             } else if (from.get().equals(start.place())) {
-                restarted.add(name(start));
+                restarted.add(start.fate().resourceLabel());
             } else {
                 moves.add(new Move(noun(start, kind), name(start), from.get(), start.place()));
             }
@@ -70,6 +70,10 @@ public record StepChange(List<Move> moves, String sentence, Optional<Plural> plu
         }
         if (!started.isEmpty()) {
             sentences.add("Started: " + named(started, kind) + ".");
+        }
+        List<String> guests = starts.stream().flatMap(start -> start.primitive().guestNode().stream()).toList();
+        if (!guests.isEmpty()) {
+            sentences.add(named(guests, "guest") + Count.form(guests.size(), " is", " are") + " still starting.");
         }
         return new StepChange(moves, String.join(" ", sentences));
     }

@@ -73,6 +73,25 @@ class SideFilesTest {
     }
 
     @Test
+    void notNowEndsTheOffersAndKeepsTheCopies(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
+        Frames.until(() -> isKept(window, "Add spare"));
+        dieWithTheWindow(window);
+        RecoveryFolder folder = new RecoveryFolder(window.home().resolve("recovery"));
+        Leftover first = folder.leftovers().getFirst();
+        folder.write("second", Optional.empty(), Optional.empty(), first.written(), first.changes(), first.design(), "", "");
+        die(window);
+
+        window.dialogs().willAnswer("Not now");
+        window.offerRecovery();
+
+        assertThat(window.dialogs().asked()).hasSize(1);
+        assertThat(folder.leftovers()).hasSize(2);
+        folder.leftovers().forEach(folder::forget);
+    }
+
+    @Test
     void aRecoveryFileThatDoesNotOpenIsNamedUntilItIsDiscarded(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));

@@ -152,6 +152,7 @@ class PresentationTest {
         assertThat(caption()).contains("Host node05 fails.", "Step 1 of");
         press(KeyCode.END);
         assertThat(caption()).contains("If host node05 fails, 4 services are down", "Showing 5 of 16 hosts.");
+        assertThat(words()).contains("3 other hosts");
         assertThat(painted("#present-moves")).isEqualTo("4 guests move from node05 to 4 nodes.");
         assertReadable("node05", "node06", "node09", "guest05", "guest21", "guest37", "guest53", "web05", "db53");
         assertThat(window.lookup("#present-export-picture").queryButton().getText()).isEqualTo("Slide…");
@@ -203,6 +204,77 @@ class PresentationTest {
         assertThat(texts()).extracting(Shape.Text::text).contains("cluster node · vote lost").doesNotContain("sw-1");
         assertThat(diagram().shown().orElseThrow().fitted().groups()).extracting(Group::name)
                 .anyMatch(name -> name.contains("guest2") && name.contains("fenced"));
+    }
+
+    private List<String> words() {
+        return texts().stream().map(Shape.Text::text).toList();
+    }
+
+    private void fail(String design, String name) throws Exception {
+        open(Path.of("src/test/resources/cases/present", design));
+        presentOnAProjector();
+        type(name);
+        press(KeyCode.ENTER);
+    }
+
+    /// Returns the words of the picture at the next step with this caption.
+    private List<String> stepTo(String sentence) throws Exception {
+        for (int step = 0; step < 10 && !caption().contains(sentence); step++) {
+            press(KeyCode.RIGHT);
+        }
+        assertThat(caption()).contains(sentence);
+        return words();
+    }
+
+    @Test
+    void theBadgesOfAGuestFollowTheCaptions() throws Exception {
+        fail("bakery.yaml", "pantry");
+
+        assertThat(stepTo("The DC schedules")).contains("guest node", "may still run").doesNotContain("fenced");
+        assertThat(stepTo("pantry is fenced")).contains("guest node", "fenced");
+        assertThat(stepTo("vm-pantry has restarted. pantry is still starting.")).contains("guest node", "starting");
+    }
+
+    @Test
+    void aFencingFailsOnlyAtItsStep() throws Exception {
+        fail("bakery-nofence.yaml", "kiosk");
+
+        assertThat(stepTo("The DC schedules")).contains("fencing pending").doesNotContain("cannot be fenced", "blocked");
+        assertThat(stepTo("kiosk cannot be fenced")).contains("remote node", "cannot be fenced");
+        assertThat(stepTo("till is blocked")).contains("blocked");
+        Frames.until(() -> caption().contains("This prediction may be wrong"));
+    }
+
+    @Test
+    void aServiceOnALostRemoteNodeMayRunUntilTheFencing() throws Exception {
+        fail("bakery.yaml", "kiosk");
+
+        assertThat(words()).contains("remote node", "loss not detected");
+        assertThat(stepTo("detects the loss")).contains("may still run");
+        assertThat(stepTo("The DC schedules")).contains("may still run");
+        assertThat(stepTo("kiosk is fenced by")).contains("remote node", "stopped by fencing");
+        assertThat(stepTo("Recovery waits until kiosk is fenced at 73 s.")).contains("till, recipes");
+    }
+
+    @Test
+    void enterRestoresTheLastFailureAndAnEarlierOneIsNamed() throws Exception {
+        fail("bakery.yaml", "kiosk");
+        type("oven3");
+        press(KeyCode.ENTER);
+        assertThat(caption()).contains("Still failed: kiosk.", "Enter restores oven3.");
+
+        press(KeyCode.ENTER, KeyCode.ENTER, KeyCode.END);
+
+        assertThat(caption()).doesNotContain("Still failed", "Enter restores");
+    }
+
+    @Test
+    void unverifiedFencingIsExplained() throws Exception {
+        open(Path.of("src/test/resources/cases/present/bakery.yaml"));
+        presentOnAProjector();
+        type("kiosk");
+
+        assertThat(caption()).contains("fence-kiosk (the design has too little data");
     }
 
     @Test

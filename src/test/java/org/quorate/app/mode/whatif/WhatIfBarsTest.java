@@ -52,7 +52,7 @@ class WhatIfBarsTest {
         stage = shown;
         playthrough = new Playthrough(new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system()),
                 new Tasks(Runnable::run, Platform::runLater));
-        TimelineBar timeline = new TimelineBar(playthrough);
+        TimelineBar timeline = new TimelineBar(playthrough, List::of);
         VBox root = new VBox(new WhatIfBar(playthrough, () -> left++, new Button("Add event…")), timeline);
         Scene scene = new Scene(root, 1000, 300);
         new WhatIfKeys(root, timeline, () -> left++).listen(true);

@@ -3,20 +3,24 @@ package org.quorate.app.mode.whatif.play;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Freshness;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.PendingMark;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
@@ -211,7 +215,18 @@ public final class Playthrough {
         }
         Moment moment = moments.get(now);
         List<CutFlow> cut = covered.isPresent() ? List.of() : cutFlows.get(moment.outcome());
-        return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical(), () -> cut));
+        int earlier = (int) moments.stream().filter(each -> each.outcome() < moment.outcome()).count();
+        return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical(), () -> cut)
+                .upTo(stops().get(stop()) - earlier));
+    }
+
+    /// Returns the objects that the first few instants have failed, and that are still failed after the last one.
+    public List<Element> stillFailed(int instantCount) {
+        Set<Part> failed = condition.map(ClusterCondition::failed).orElse(Set.of());
+        return instants.stream().limit(instantCount).flatMap(List::stream)
+                .flatMap(event -> event instanceof Event.Fail(var part) && failed.contains(part) ? Stream.of(part) : Stream.empty())
+                .filter(part -> part.aspect() == Part.Aspect.WHOLE).flatMap(part -> facts().topology().find(part.element()).stream())
+                .distinct().toList();
     }
 
     /// The cluster as found, until the first event.

@@ -3,6 +3,9 @@ package org.quorate.app.mode.whatif.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -26,6 +29,9 @@ import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.drawing.state.StandingsReading;
+import org.quorate.finding.Finding;
+import org.quorate.model.Element;
+import org.quorate.rules.Doubts;
 import org.quorate.simulate.explain.StepCaption;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Prose;
@@ -46,6 +52,7 @@ public final class TimelineBar extends VBox implements Playback {
     private static final double HEAD_HEIGHT = 48;
 
     private final Playthrough playthrough;
+    private final Supplier<List<Finding>> doubts;
     private final Label time = new Label();
     private final Label words = new Label();
     private final Label detail = new Label();
@@ -72,7 +79,9 @@ public final class TimelineBar extends VBox implements Playback {
     private StepCaption said = new StepCaption("", "", "");
     private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
 
-    public TimelineBar(Playthrough playthrough) {
+    /// @param doubts the findings that put the outcomes in doubt
+    public TimelineBar(Playthrough playthrough, Supplier<List<Finding>> doubts) {
+        this.doubts = doubts;
         this.playthrough = playthrough;
         lanes = new LaneView(playthrough);
         setId("timeline");
@@ -199,14 +208,25 @@ public final class TimelineBar extends VBox implements Playback {
         if (!hasSteps()) {
             return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
         }
-        return playthrough.summary().filter(_ -> isAtEnd())
-                .map(summary -> new Caption(answer(summary), said.moves(), position() + ": " + said.sentence()))
-                .orElseGet(() -> new Caption(said.sentence(), said.moves(), (position() + ". " + said.purpose()).strip()));
+        int index = playthrough.moments().get(playthrough.now()).outcome();
+        List<String> earlier = playthrough.stillFailed(index).stream().map(Element::name).toList();
+        String stillFailed = earlier.isEmpty() ? "" : "Still failed: " + StepChange.named(earlier, "object") + ".";
+        Optional<ImpactSummary> result = playthrough.summary().filter(_ -> isAtEnd());
+        if (result.isEmpty()) {
+            return new Caption(said.sentence(), said.moves(), joined(position() + ".", stillFailed, said.purpose()));
+        }
+        Outcome outcome = playthrough.outcomes().get(index);
+        String doubt = doubts.get().isEmpty() ? "" : Doubts.heading(doubts.get().size()) + ".";
+        return new Caption(answer(result.get(), outcome), said.moves(),
+                joined(doubt, StepCaption.awaitedFencing(playthrough.facts(), outcome), stillFailed, position() + ": " + said.sentence()));
+    }
+
+    private static String joined(String... sentences) {
+        return Stream.of(sentences).filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" "));
     }
 
     /// A verdict without an outage would hide that nodes stay unfenced.
-    private String answer(ImpactSummary summary) {
-        Outcome outcome = playthrough.outcomes().get(playthrough.moments().get(playthrough.now()).outcome());
+    private static String answer(ImpactSummary summary, Outcome outcome) {
         List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList();
         return summary.verdict() + (unfenced.isEmpty() ? "" : " " + StepChange.named(unfenced, "node") + " cannot be fenced.");
     }
