@@ -36,7 +36,7 @@ class DiffBrevityTest {
 
         assertThat(lines).hasSizeLessThanOrEqualTo(40);
         assertThat(String.join(" ", lines.subList(0, 30)).replaceAll(" +", " ")).contains("The cluster must be stopped",
-                "New hardware: 2 network ports, 2 network cables and 1 SBD LUN.",
+                "New hardware: 2 network ports, 2 network cables and 1 SBD LUN.", "Each new SBD disk is overwritten.",
                 "san1 + luns: sbd device", "ora1 and ora2 + ports: network lan through sw2", "esx1 -> esx3", "+ resource fence-sbd",
                 "+ fencing levels of pcmk1 to pcmk3 level 1 devices: vmfence; level 2 devices: fence-sbd");
         assertThat(all).containsOnlyOnce("Move pcmk1").containsOnlyOnce("Set up SBD")

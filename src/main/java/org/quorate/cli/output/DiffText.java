@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -51,8 +52,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         comparison.goalConditions().forEach(alike -> out.field("Met if: ", alike.clause() + "."));
         newHardware();
-        heading("Risks during the change", comparison.hazards());
-        comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
+        risks();
         consequences("Worse after the change", consequences(Consequence::isRegression));
         consequences("No longer checked", consequences(Consequence::isUnchecked));
         actions();
@@ -84,6 +84,16 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         }
     }
 
+    private void risks() {
+        List<String> risks = new ArrayList<>(comparison.hazards().stream().map(Hazard::told).toList());
+        List<String> cautions = comparison.steps().cautions();
+        if (!cautions.isEmpty()) {
+            risks.add(String.join(" ", cautions));
+        }
+        heading("Risks during the change", risks);
+        risks.forEach(risk -> out.field("  - ", risk));
+    }
+
     /// A design without hosts, such as a CIB, does not say which hardware exists.
     private void newHardware() {
         Topology before = comparison.before().topology();
@@ -105,7 +115,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else if (addsErrors()) {
             out.line(Style.BAD, "This change adds errors: " + counts);
         } else if (!consequences(Consequence::isRegression).isEmpty() || hidesProblems() || comparison.interrupted() > 0
-                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty() || !comparison.steps().outOfService().isEmpty()) {
+                || !comparison.errors().isEmpty() || !comparison.cautions().isEmpty() || !comparison.steps().outOfService().isEmpty()
+                || !comparison.steps().cautions().isEmpty()) {
             out.line(Style.WARNING, "Review before applying: " + counts);
         } else {
             out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);
@@ -181,12 +192,25 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private void consequences(String title, List<Consequence> consequences) {
         heading(title, consequences);
         if (out.isVerbose()) {
-            consequences.forEach(this::consequence);
+            for (Consequence each : consequences) {
+                consequence(each);
+                cause(each, "Cause: ");
+            }
             return;
         }
-        for (SimilarConsequences similar : comparison.grouped(consequences)) {
-            consequence(similar.first());
-            similar.others().ifPresent(others -> out.field("    and ", others));
+        List<SimilarConsequences> entries = comparison.grouped(consequences);
+        int sharing = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            SimilarConsequences entry = entries.get(i);
+            consequence(entry.first());
+            sharing++;
+            boolean isSharedWithNext = i + 1 < entries.size() && entry.others().isEmpty() && entries.get(i + 1).others().isEmpty()
+                    && Objects.equals(causes.get(entry.first()), causes.get(entries.get(i + 1).first()));
+            if (!isSharedWithNext) {
+                cause(entry.first(), sharing == 1 ? "Cause: " : "Cause of these %d:".formatted(sharing));
+                sharing = 0;
+            }
+            entry.others().ifPresent(others -> out.field("    and ", others));
         }
     }
 
@@ -202,10 +226,13 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
             out.field("    Before: ", consequence.before());
             out.field("    After:  ", consequence.now() + caveat.map(each -> ". " + each.text()).orElse(""));
         }
+    }
+
+    private void cause(Consequence consequence, String label) {
         List<String> titles = causes.getOrDefault(consequence, List.of()).stream()
                 .map(change -> (change.kind() == Kind.REMOVED ? "the removal of " : "") + change.title()).toList();
         if (!titles.isEmpty()) {
-            out.field("    Cause:  ", titles.size() <= MOST_CAUSES ? Names.listed(titles)
+            out.field("    " + label + " ", titles.size() <= MOST_CAUSES ? Names.listed(titles)
                     : "some or all of " + (out.isVerbose() ? Names.listed(titles) : Count.of(titles.size(), "change")));
         }
     }

@@ -65,6 +65,12 @@ public final class StepList {
                 .map(change -> change.object().name()).distinct().toList();
     }
 
+    /// Returns the harms and conditions of the manual work. A stop of the cluster is a hazard of the change, and not among them.
+    public List<String> cautions() {
+        return steps.stream().flatMap(step -> step.manual().stream()).filter(step -> !step.isOfStop())
+                .flatMap(step -> step.caution().stream()).distinct().toList();
+    }
+
     /// Returns every step with its commands; none if the script does everything.
     public List<String> texts() {
         return steps.stream().anyMatch(step -> step.manual().isPresent()) ? steps.stream().map(ChangeStep::text).toList() : List.of();

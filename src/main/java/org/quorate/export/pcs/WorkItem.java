@@ -30,9 +30,10 @@ public record WorkItem(List<ManualStep> steps) {
         return procedure().map(procedure -> procedure.title() + ".").orElse(steps.getFirst().text());
     }
 
-    /// Returns the [#title] with the cautions of the steps.
+    /// Returns the [#title] with the cautions of its cluster stop, which show when that happens. The other cautions are listed as risks.
     public String summary() {
-        String cautions = steps.stream().flatMap(step -> step.caution().stream()).distinct().map(" "::concat).collect(Collectors.joining());
+        String cautions = steps.stream().filter(ManualStep::isOfStop).flatMap(step -> step.caution().stream()).distinct().map(" "::concat)
+                .collect(Collectors.joining());
         return title() + cautions;
     }
 }

@@ -20,9 +20,9 @@ class WorkItemTest {
     }
 
     @Test
-    void namesEachProcedureOnceWithItsHarms() throws UnusableFileException {
+    void namesEachProcedureOnceWithItsClusterStop() throws UnusableFileException {
         assertThat(summaries("4", "4 disk device")).containsExactly("Set up the quorum device, with qnetd on 127.0.0.1.",
-                "Set up SBD on oak1 to oak4. Each new SBD disk is overwritten. The whole cluster stops.");
+                "Set up SBD on oak1 to oak4. The whole cluster stops.");
     }
 
     @Test
