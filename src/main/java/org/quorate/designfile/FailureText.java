@@ -23,7 +23,7 @@ public final class FailureText {
 
     /// @param version that of Quorate, for the log
     public static String ofDefect(Throwable defect, String version) {
-        String what = defect instanceof OutOfMemoryError ? "Quorate ran out of memory" : "An internal error occurred";
+        String what = defect instanceof OutOfMemoryError ? outOfMemory() : "An internal error occurred";
         try {
             Path log = Files.createTempFile("quorate-", ".log");
             try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log))) {
@@ -34,5 +34,12 @@ public final class FailureText {
         } catch (IOException | VirtualMachineError noLog) {
             return what + ". The log could not be written to " + System.getProperty("java.io.tmpdir") + ".";
         }
+    }
+
+    /// Unlike `JAVA_TOOL_OPTIONS`, this variable overrides the limit that the launcher sets.
+    private static String outOfMemory() {
+        long gibibytes = Math.ceilDiv(Runtime.getRuntime().maxMemory(), 1L << 30);
+        return "Quorate ran out of memory. To allow more, set the environment variable _JAVA_OPTIONS=-Xmx%dg and start it again"
+                .formatted(2 * gibibytes);
     }
 }

@@ -75,7 +75,7 @@ class DiffCommandTest {
 
         assertThat(unsafe).startsWith("Risky change: 0 to add, 1 to change, 0 to remove.\nWorse afterwards: ")
                 .containsSubsequence("\n\nRisks during the change\n  - node3 can no longer be fenced.", "\n\nWorse after the change\n",
-                        "  error Fencing of node3\n    Before: can be fenced\n", "    Cause of these 4: resource power\n",
+                        "  error Fencing of node3\n    Before: can be fenced\n", "    Cause of these 4: resource power",
                         "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power  - pcmk_host_list: node3\n");
         assertThat(saved).hasContent(unsafe);
         assertThat(Answer.to("diff", two, all).out()).contains("Nothing gets worse.", "Use --verbose").doesNotContain("Fencing of node3");

@@ -145,6 +145,14 @@ class LimitsTest {
     }
 
     @Test
+    void aLackOfMemorySaysHowToAllowMore() throws IOException {
+        String line = Defect.report(new OutOfMemoryError());
+        Files.delete(Path.of(line.substring(line.indexOf("Details: ") + "Details: ".length())));
+
+        assertThat(line).containsPattern("set the environment variable _JAVA_OPTIONS=-Xmx\\d+g");
+    }
+
+    @Test
     void aDefectOnAnotherThreadIsReportedOnce() throws InterruptedException, IOException {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         List<Integer> codes = new ArrayList<>();
