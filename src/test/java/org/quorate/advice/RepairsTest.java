@@ -33,6 +33,11 @@ class RepairsTest {
     }
 
     @Test
+    void aNewEntryOfAHostMapIsNamed() throws IOException {
+        assertThat(Advise.first(DraftCase.read("missing-outlet")).text()).contains("Set r2:5 in pcmk_host_map of pdu.");
+    }
+
+    @Test
     void theBmcsGetTheirDevicesBeforeAServerIsBought() throws IOException {
         Plan plan = Advise.goals(DraftCase.read("unfenced-and-full"));
 

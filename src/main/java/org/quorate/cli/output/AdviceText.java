@@ -28,7 +28,7 @@ public record AdviceText(TextOutput out) {
             String indent = " ".repeat(number.length());
             // A step begins with its purpose. If the reader knows its causes, that is its result.
             Optional<Line> result = step.result().filter(_ -> !out.isVerbose() && step.isOnlyFor(explained));
-            result.ifPresentOrElse(line -> entry(number, line.text()), () -> out.field(number, step.description()));
+            entry(number, result.map(Line::text).orElseGet(step::description));
             print(indent, section.lines().stream().filter(line -> !result.equals(Optional.of(line))).toList());
         }
         print("", outline.closing());

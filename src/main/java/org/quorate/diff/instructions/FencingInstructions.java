@@ -11,9 +11,11 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.diff.instructions.Delta.Changed;
 import org.quorate.fencing.FenceDevices;
+import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Primitive;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
+import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Describes the new ways to fence existing nodes, in place of their devices and levels. [NodeInstructions] names those of new nodes.
@@ -132,9 +134,16 @@ record FencingInstructions(Delta delta) {
         for (Changed<Primitive> device : delta.changed(Primitive.class)) {
             boolean isRemapped = !device.old().parameter(HOST_MAP).equals(device.now().parameter(HOST_MAP));
             if (isRemapped && !delta.isCovered(device.now().id())) {
-                sentences.add("Update %s of".formatted(HOST_MAP), device.now(), "");
+                List<String> added = Delta.without(mapEntries(device.now()), mapEntries(device.old()));
+                String change = added.isEmpty() ? "Update" : "Set %s in".formatted(Names.listed(added));
+                sentences.add("%s %s of".formatted(change, HOST_MAP), device.now(), "");
             }
         }
         return sentences.cover(delta, Delta::names);
+    }
+
+    private static List<String> mapEntries(Primitive device) {
+        return FenceTargets.of(device).ports().entrySet().stream().map(each -> each.getKey() + ":" + String.join(",", each.getValue()))
+                .toList();
     }
 }
