@@ -115,17 +115,17 @@ nodes.votes:
 quorumDevices.place:
   excuses: [omit]
   why: The qnetd host is not inside a host of the cluster.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 quorumDevices.net:
   excuses: [omit in ffsplit sites]
   why: The default algorithm is ffsplit, and the qnetd host is still to be named.
-  source: corosync-qdevice(8); docs/verdicts.md, What a missing key means
+  source: corosync-qdevice(8); docs/goals.md, What a missing key means
 
 quorumDevices.net.host:
   excuses: [omit]
   why: The qnetd host is still to be named.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 quorumDevices.net.algorithm:
   excuses: [omit was ffsplit]
@@ -381,12 +381,12 @@ agent:
     - set of fence_virsh fence_vmware_rest
   why: The design does not state the make of a BMC, PDU or other device, or the platform of its zones. fence_scsi reserves the same
     volume. If the first level of a VM fails, the SBD disk fences it.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters:
   excuses: [omit of fence_sbd fence_scsi remote]
   why: See the rows of devices, server and pcmk_host_list.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.devices:
   excuses: [omit of fence_sbd fence_scsi]
@@ -549,7 +549,7 @@ parameters.pcmk_host_map:
   excuses: [omit of fence_azure_arm fence_virsh fence_vmware_rest, omit in two-nodes, swap of fence_bladecenter fence_mpath]
   why: The platform knows its VMs by their node names. Beside a BMC, the PDUs are only the second level. The design states neither the
     slots of blades nor the keys in multipath.conf.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.ip:
   excuses: [other of fence_virsh, swap of fence_virsh fence_apc_snmp, other 10.1.0.1 10.1.9.1 for fence-pdu1 in two-nodes]
@@ -559,72 +559,72 @@ parameters.ip:
 parameters.ipport:
   excuses: [set 0 1 2 9]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.auth:
   excuses: [set md5 password none]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.lanplus:
   excuses: [omit, set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.community:
   excuses: [omit]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.snmp_version:
   excuses: [set 2c 3]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.snmp_auth_prot:
   excuses: [set MD5 SHA]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.snmp_priv_prot:
   excuses: [set DES AES]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.snmp_sec_level:
   excuses: [set noAuthNoPriv authNoPriv authPriv]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.secure:
   excuses: [set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.ssh:
   excuses: [set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.ssl:
   excuses: [set true, set false of fence_redfish]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.ssl_insecure:
   excuses: [set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.ssl_secure:
   excuses: [set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.notls:
   excuses: [set true false]
   why: The design does not state what the fence hardware accepts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.login_timeout:
   excuses: [set 0 1 900]
@@ -766,12 +766,12 @@ meta.maintenance:
 parameters.server:
   excuses: [omit]
   why: The address defaults to the name of the node.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.config:
   excuses: [swap]
   why: The design does not state which VM a definition describes.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.device:
   excuses: [other /dev/disk/by-id/sbd2 in sbd-disk]
@@ -786,7 +786,7 @@ meta.remote-node:
 parameters.port:
   excuses: [set 0 1 2 9 of remote]
   why: The design does not state the PCMK_remote_port of the node.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 parameters.reconnect_interval:
   excuses: [omit, set 0]
@@ -811,7 +811,7 @@ meta.target-role:
 meta.remote-port:
   excuses: [set 0 1 2 9]
   why: The design does not state the PCMK_remote_port of a guest. Pacemaker reads the option only beside remote-node.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 meta.remote-connect-timeout:
   excuses: [set 0 900, set 1 of Filesystem bundle nginx remote]
@@ -836,7 +836,7 @@ resourceDefaults.target-role:
 resourceDefaults.remote-port:
   excuses: [set 0 1 2 9]
   why: The design does not state the PCMK_remote_port of a guest. Pacemaker reads the option only beside remote-node.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 resourceDefaults.remote-connect-timeout:
   excuses: [set 0 1 900]
@@ -856,7 +856,7 @@ resourceDefaults.requires:
 meta.remote-addr:
   excuses: [omit]
   why: The address defaults to the name of the node.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 # ---- Operations ----
 
@@ -955,62 +955,62 @@ machine:
 hosts.controller:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.controller.address:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.controller.port:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.controller.port.through:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.ports:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.supplies.outlet:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.watchdog:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 networks.subnet:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 pdus.port:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 storage.luns:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.ports:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.ports.address:
   excuses: [omit]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.controller.power:
   excuses: [other in two-nodes]
@@ -1025,17 +1025,17 @@ hosts.controller.sharedPort:
 hosts.ports.address:
   excuses: [omit, swap for h1, other 10.1.9.1 10.1.9.31 was 10.1.9.11]
   why: Swapped hypervisors leave the SBD disk. A BMC can share the address of its host, and the PDUs are only the second level.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 hosts.ports.through:
   excuses: [omit, other sw1 was sw3]
   why: One node loses its way to the BMCs, and another one executes the fencing.
-  source: Pacemaker Explained, Fencing; docs/verdicts.md, What a missing key means
+  source: Pacemaker Explained, Fencing; docs/goals.md, What a missing key means
 
 hosts.supplies.source:
   excuses: [omit, swap]
   why: Both supplies have the same outlet on their PDUs, and the fencing level cuts both.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 networks.bonded:
   excuses: [set true false]
@@ -1050,7 +1050,7 @@ networks.purpose:
 pdus.address:
   excuses: [omit, swap, other 10.1.0.1 10.1.9.32 in two-nodes]
   why: Each host has the same outlet on both PDUs. Beside a BMC, the PDUs are only the second level.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 pdus.feed:
   excuses: [omit, other, swap]
@@ -1080,7 +1080,7 @@ sites.gateway:
 storage.luns.device:
   excuses: [omit, other, swap]
   why: The resources, sbd and the fence devices still name the same paths, and all hosts can access each volume.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 switches.networks:
   excuses: [omit]
@@ -1090,17 +1090,17 @@ switches.networks:
 virtualMachines:
   excuses: [omit for n1 in vcenter]
   why: The cluster is unchanged, and the missing fact is assumed to be as it requires.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.disks:
   excuses: [omit, swap]
   why: The VM stays on the same storage, and fencing covers the disks of both guests.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.drifting:
   excuses: [set true false]
   why: The design does not state the rules that keep VMs on different hosts.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.host:
   excuses: [swap]
@@ -1110,7 +1110,7 @@ virtualMachines.host:
 virtualMachines.storage:
   excuses: [omit]
   why: The disk of a guest names its volume, and another VM is lost only with its host.
-  source: docs/verdicts.md, What a missing key means
+  source: docs/goals.md, What a missing key means
 
 virtualMachines.zone:
   excuses: [swap]

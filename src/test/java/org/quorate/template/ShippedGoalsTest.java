@@ -116,7 +116,7 @@ public class ShippedGoalsTest {
     @ParameterizedTest
     @MethodSource("sizes")
     void aTemplateMeetsItsGoalsAtEachSize(String template, Map<String, Integer> size) {
-        // With 100 guest nodes, the search can reach its limit, as docs/verdicts.md states.
+        // With 100 guest nodes, the search can reach its limit, as docs/goals.md states.
         boolean isLargest = size.getOrDefault("guests", 0) == 100;
         assertGoalsHold(Templates.named(template).orElseThrow().create(size),
                 cell -> lacksOnlyDatabaseTime(cell) || (isLargest && cell.isCutShort()));
