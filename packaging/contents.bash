@@ -21,7 +21,7 @@ build_manual() {
     local doc=$work/doc part
     mkdir "$doc"
     cp -r --parents README.md CONTRIBUTING.md docs packaging/README.md samples/*.{yaml,csv} \
-        src/test/resources/agreement/{README.md,found-state.txt} \
+        src/test/resources/agreement/{README.md,found-state.txt} src/test/resources/slips/harmless.yaml \
         src/main/resources/{blueprints,rules,schema,fonts/LICENSE.txt,export/pcs/runner,org/quorate/importing/shell/commands.txt} \
         src/main/resources/{agents/{catalogue,packages,repositories,runtime-values},distribution-defaults,distributions,option-history}.txt "$doc/"
     rm "$doc"/docs/screenshots/{take,configuration.yaml}
@@ -29,7 +29,7 @@ build_manual() {
     sed -i.old -e '/^\*\*Install\*\*/r packaging/installed.md' -e '/^\*\*Install\*\*/,/^## /{/^## /!d;}' "$doc/README.md"
     sed -i.old 's|\./quorate|quorate|g' "$doc"/README.md "$doc"/docs/*.md
     rm "$doc"/*.old "$doc"/docs/*.old
-    cp docs/{extending,proof-methods,testing}.md "$doc/docs/"
+    cp docs/{extending,testing}.md "$doc/docs/"
     packaging/third-party
     cp target/third-party.txt "$doc/"
     for part in commonmark commonmark-ext-gfm-tables commonmark-ext-heading-anchor; do

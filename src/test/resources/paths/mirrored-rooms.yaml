@@ -1,4 +1,4 @@
-# Two rooms with mirrored arrays, for the picture in paths.md and the tests of the drawing.
+# Two rooms with mirrored arrays, for the picture in predictions.md and the tests of the drawing.
 quorate: 4
 design: {pacemaker: 2.1.8}
 topology:

@@ -889,7 +889,7 @@ operations.monitor.start-delay:
 operations.monitor.timeout:
   excuses: [omit, swap, set 0 1 900]
   why: The design does not state how long a monitor takes.
-  source: docs/predictions.md, Operations that time out
+  source: docs/limits.md, The answer can be too good
 
 operations.monitor.on-fail:
   excuses:

@@ -29,7 +29,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// Measures in the real window how long an edit of the reference deployment takes until it is on the screen, checked and placed.
-/// Not a test: times depend on the machine. `docs/proof-methods.md` has the command. An argument names another design file.
+/// Not a test: times depend on the machine. `CheckBenchmark` has the command. An argument names another design file.
 ///
 /// Each edit stops another guest or remote node or lets it run again, so that places and findings change. With `--view=goals`, the design
 /// has only host and rack goals, and the matrix is timed too.

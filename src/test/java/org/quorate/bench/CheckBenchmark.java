@@ -18,7 +18,12 @@ import org.quorate.template.Templates;
 
 /// Our check and placement beside crm_verify and crm_simulate, on the reference deployment, in one run: medians in
 /// milliseconds, and ratios; then the check alone of growing clusters, up to 10,000 primitives and 1,000 nodes. The machine
-/// should be quiet; `docs/proof-methods.md` has the command.
+/// should be quiet. To run this or another benchmark class:
+///
+/// ```sh
+/// ./quorate --version && mvn -q test-compile
+/// java -cp 'target/classes:target/test-classes:target/lib/*' org.quorate.bench.CheckBenchmark
+/// ```
 public final class CheckBenchmark {
 
     private static final int WARM_UP = 60;

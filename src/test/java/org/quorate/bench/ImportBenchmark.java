@@ -13,7 +13,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 
 /// Reads a CIB of a size from a file and writes it again: how long that takes, and how much memory it holds at the most. Run
-/// it with the `-Xmx` that it should do with; `docs/proof-methods.md` has the command.
+/// it with the `-Xmx` that it should do with; `CheckBenchmark` has the command.
 public final class ImportBenchmark {
 
     private static final int MEGABYTE = 1_000_000;

@@ -17,7 +17,7 @@ import org.quorate.template.Templates;
 
 /// All single failures and all pairs of the reference deployment, beside crm_simulate, which is asked once for each single failure of
 /// a host and for 50 pairs of hosts: milliseconds, for the whole and for one failure, and ratios. The machine should be quiet;
-/// `docs/proof-methods.md` has the command.
+/// `CheckBenchmark` has the command.
 public final class SweepBenchmark {
 
     private static final int WARM_UP = 20;

@@ -25,7 +25,7 @@ class DocsTest {
     private static final Pattern OPTION = Pattern.compile("(?<= )--?[a-z][a-z-]*");
     private static final Pattern CLASS = Pattern.compile("`((?:[A-Z][a-z]+){2,})`");
     private static final List<String> ABOUT_CODE =
-            List.of("CONTRIBUTING.md", "docs/architecture.md", "docs/extending.md", "docs/testing.md", "docs/proof-methods.md");
+            List.of("CONTRIBUTING.md", "docs/architecture.md", "docs/extending.md", "docs/testing.md", "docs/proofs.md");
 
     static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("docs"))) {

@@ -46,7 +46,7 @@ import org.quorate.template.Templates;
 
 /// Measures how long frames take in the real window, as large as the screen, without a GPU. Not a test: times depend on the machine.
 ///
-/// `docs/proof-methods.md` has the command.
+/// `CheckBenchmark` has the command.
 ///
 /// With `fullspeed` JavaFX draws frame after frame without waiting for the screen, so the time from frame to frame is the work
 /// of one: layout, painting and rendering. It writes the middle and the 95th percentile for each scenario, and the processor
