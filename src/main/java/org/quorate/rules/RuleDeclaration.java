@@ -30,11 +30,14 @@ public final class RuleDeclaration {
         this.id = id;
     }
 
+    /// Names the files and parts of a cluster without which the rule is skipped.
+    /// The default is the CIB for FEN, REM, RES, CAP and OPS, and corosync.conf for QUO and NET.
     public RuleDeclaration inputs(RequiredInputs required) {
         inputs = Optional.of(required);
         return this;
     }
 
+    /// Names the kind of design data that the rule can lack. The rule's method `missing` returns the sentence.
     public RuleDeclaration missingData(MissingData kind) {
         missingData = kind;
         return this;
@@ -46,11 +49,14 @@ public final class RuleDeclaration {
         return this;
     }
 
+    /// Declares whether predictions show the rule's impact; other findings are listed as doubts.
+    /// By default, errors are doubts. So are warnings, except for QUO, DOM and CAP.
     public RuleDeclaration coverage(Coverage shown) {
         coverage = Optional.of(shown);
         return this;
     }
 
+    /// Lets the rule's warnings affect goals, as errors that are doubts do.
     public RuleDeclaration warnsOfFailedRecovery() {
         warnsOfFailedRecovery = true;
         return this;
@@ -76,11 +82,13 @@ public final class RuleDeclaration {
         return this;
     }
 
+    /// Classifies the rule's findings for `fix`, the report and the window.
     public RuleDeclaration traits(Trait... ofEveryProblem) {
         traits = Set.of(ofEveryProblem);
         return this;
     }
 
+    /// Names the traits of findings that disappear while this rule reports something. A fix that reveals them is still safe.
     public RuleDeclaration suppresses(Trait... suppressed) {
         suppresses = Set.of(suppressed);
         return this;

@@ -20,7 +20,12 @@ import org.quorate.app.shell.DesignView;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.widget.theme.Theme;
 
-/// No screen of the window has text that is cut or covered, on a laptop or on a desktop. docs/testing.md lists the system properties.
+/// No screen that [Screens] lists has text that is cut or covered, or a main button that needs scrolling, on a laptop or on a desktop.
+///
+/// - `-Dlegibility.designs=empty,sample,farm,long` walks only these designs.
+/// - `-Dlegibility.areas=export,what-if` walks only these areas.
+/// - `-Dlegibility.pictures=FOLDER` writes each screen as a PNG; with `-Dlegibility.small=true`, only at 1280 × 720.
+/// - `-Dlegibility.theme=dark` uses that theme.
 @ExtendWith(WindowExtension.class)
 class LegibleWindowLawTest {
 
