@@ -41,7 +41,8 @@ record PlaybookHeader(Facts facts, PcsPlan plan, List<Part> rest, boolean setsWa
         }
         if (setsWatchdogTimeout) {
             sentences.add("Watchdog fencing is off while the role runs. The playbook sets " + WatchdogTimeout.PROPERTY
-                    + " again, also if the role fails. If you interrupt the play, run it again.");
+                    + " again, also if the role fails."
+                    + " If you interrupt the play, watchdog fencing stays off until you run the play again.");
         }
         List<String> added = rest.stream().filter(part -> !part.steps().stream().allMatch(WatchdogTimeout::isSetBy)).map(Part::title)
                 .distinct().toList();

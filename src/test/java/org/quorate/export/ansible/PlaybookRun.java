@@ -64,6 +64,11 @@ final class PlaybookRun {
         return design;
     }
 
+    /// Returns the comments at the top of the playbook as one line.
+    String header() {
+        return String.join(" ", playbook.lines().filter(line -> line.startsWith("# ")).map(line -> line.substring(2).strip()).toList());
+    }
+
     /// Returns the tasks before or after the role.
     JsonNode tasks(String section) throws IOException {
         return YAML.readTree(playbook).get(0).get(section);

@@ -124,6 +124,12 @@ class PlaybookSafetyTest {
     }
 
     @Test
+    void theHeaderSaysThatAnInterruptedPlayLeavesWatchdogFencingOff() throws Exception {
+        exportWatchdogCluster();
+        assertThat(run.header()).contains("If you interrupt the play, watchdog fencing stays off until you run the play again.");
+    }
+
+    @Test
     void theWatchdogTimeoutIsSetBeforeATaskThatCanFail() throws Exception {
         exportWatchdogCluster();
         assertSucceeds(run.script(run.tasks("post_tasks").get(0)));
