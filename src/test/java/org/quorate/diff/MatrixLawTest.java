@@ -122,6 +122,7 @@ class MatrixLawTest {
         Design one = original.withScenarios(List.of()).withGoals(seed % 2 == 0 ? List.of() : GOALS);
         Design other = asApplied(one, changed);
         Design restored = asApplied(other, one);
+        assertThat(Differences.between(one, restored)).as("seed %d: the reverse change restores the design", seed).isEmpty();
         GoalMatrix first = matrix(one);
         GoalMatrix second = matrix(other);
         GoalMatrix third = List.copyOf(restored.topology().elements().ids()).equals(List.copyOf(one.topology().elements().ids())) ? first
