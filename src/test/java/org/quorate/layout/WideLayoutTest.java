@@ -131,7 +131,7 @@ class WideLayoutTest {
         Rect all = plain.showing(Set.of(), true).bounds();
         Rect labelled = LabelledLayout.of(plain, design.diagram(), design.topology()).showing(Set.of(), true).bounds();
 
-        assertThat(all.width() / all.height()).isBetween(1.55, 2.0);
+        assertThat(all.width() / all.height()).isBetween(1.58, 2.0);
         assertThat(all.height()).isLessThan(1030);
         assertThat(labelled.width() / labelled.height()).isBetween(1.6, 2.0);
         assertThat(labelled.height()).isLessThan(1030);

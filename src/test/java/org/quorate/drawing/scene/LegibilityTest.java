@@ -188,7 +188,7 @@ public class LegibilityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.4, false", "0.32, true"})
+    @CsvSource({"0.4, false", "0.36, false", "0.32, true"})
     void aPowerUnitWithoutRoomForItsNameIsNoBlankBox(double zoom, boolean hasPortLabels) {
         Drawing plain = drawing("three-node-remotes-guests");
         Drawing drawing = hasPortLabels ? new Drawing(plain.scene().withPortLabels(), FONTS) : plain;
