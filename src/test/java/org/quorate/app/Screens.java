@@ -12,10 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import org.quorate.app.ScreenWalk.Size;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Topic;
@@ -218,11 +223,25 @@ final class Screens {
         }
         // The menu bar keeps the keyboard until then.
         walk.pressEscape();
+        for (Class<? extends Element> kind : List.of(ClusterNode.class, Primitive.class, Rack.class, VirtualMachine.class)) {
+            selectFirst(kind);
+            inspectContextMenu(kind.getSimpleName());
+        }
+        window.select();
+        inspectContextMenu("design");
+    }
+
+    private void inspectContextMenu(String subject) throws TimeoutException {
+        walk.settle();
+        Node canvas = window.lookup("#canvas").query();
+        requireDialog("context-menu-" + subject, () -> Event.fireEvent(canvas,
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.CONTEXT_MENU, false, false, false, false)));
     }
 
     void whatIf() throws TimeoutException {
         window.run(Command.WHAT_IF_MODE);
         walk.atBothSizes(() -> walk.inspect("what-if-start"));
+        inspectEventMenu();
         if (selectFirst(Rack.class) || selectFirst(ClusterNode.class)) {
             window.run(Command.FAIL_SELECTION);
             walk.settle();
@@ -242,6 +261,18 @@ final class Screens {
         inspectPresentation("present-what-if");
         window.run(Command.WHAT_IF_MODE);
         window.select();
+    }
+
+    /// The menu offers a split only if the design has several nodes.
+    private void inspectEventMenu() throws TimeoutException {
+        walk.resize(Size.LAPTOP);
+        if (window.design().topology().all(ClusterNode.class).count() > 1) {
+            MenuButton events = window.lookup("#what-if-event").queryAs(MenuButton.class);
+            requireDialog("event-menu", events::show);
+            MenuItem split = read(() -> events.getItems().stream().filter(item -> item.getText().startsWith("Split")).findFirst())
+                    .orElseThrow();
+            requireDialog("split", split::fire);
+        }
     }
 
     void present() throws TimeoutException {

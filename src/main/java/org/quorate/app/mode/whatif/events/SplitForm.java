@@ -12,6 +12,8 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.app.widget.control.ShortNames;
+import org.quorate.text.Abbreviations;
 import org.quorate.text.Names;
 
 /// Puts each cluster node into one of the groups, and says how many votes each group has.
@@ -37,6 +39,7 @@ final class SplitForm extends VBox {
         }
         ScrollPane scroll = new ScrollPane(grid);
         scroll.setMaxHeight(MOST_HEIGHT);
+        scroll.setFitToWidth(true);
         if (!presets.getChildren().isEmpty()) {
             getChildren().add(presets);
         }
@@ -60,10 +63,11 @@ final class SplitForm extends VBox {
         int line = grid.getRowCount();
         ToggleGroup choice = new ToggleGroup();
         choices.put(node, choice);
-        grid.add(new Label(node), 0, line);
+        grid.add(ShortNames.in(new Label(node), () -> new Abbreviations(groups.nodes())), 0, line);
         for (int i = 0; i < SplitGroups.MOST; i++) {
             int group = i;
             RadioButton button = new RadioButton(name(group));
+            button.setMinWidth(USE_PREF_SIZE);
             button.setToggleGroup(choice);
             button.setUserData(group);
             button.setAccessibleText("%s in partition %s".formatted(node, name(group)));
