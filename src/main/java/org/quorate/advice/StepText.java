@@ -87,7 +87,9 @@ final class StepText {
         add(Role.DETAIL, "Note", missingBmcs(), lines);
         part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
         add(Role.DETAIL, "Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
-        add(Role.INTERRUPTION, "Interruption", interruptions(), lines);
+        Stream<String> ofHardware = part.instructions().manualSteps().stream().filter(step -> step.hardware().isPresent())
+                .flatMap(step -> step.caution().stream());
+        add(Role.INTERRUPTION, "Interruption", Stream.concat(interruptions(), ofHardware), lines);
         // A stop of the cluster is among the interruptions.
         Stream<ManualStep> work = part.instructions().furtherSteps().stream().filter(step -> !step.isOfStop());
         add(Role.RISK, "Risk", work.flatMap(step -> step.caution().stream()), lines);

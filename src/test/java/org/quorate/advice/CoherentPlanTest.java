@@ -84,6 +84,14 @@ class CoherentPlanTest {
     }
 
     @Test
+    void hardwareWorkThatStopsTheClusterIsAnInterruption() throws IOException {
+        Plan plan = plan(Files.readString(Path.of("docs/screenshots/goals.yaml")));
+
+        assertThat(PlanOutline.of(plan, false).opening()).extracting(Proposal.Line::text)
+                .contains("Interruption: The work on array-a stops the whole cluster.");
+    }
+
+    @Test
     void aWrongAddressOfQnetdIsCorrectedWithoutAPurchase() throws IOException {
         Plan plan = plan(soundDesign("ffsplit").replace("host: 10.1.0.50", "host: 10.1.0.1"));
 

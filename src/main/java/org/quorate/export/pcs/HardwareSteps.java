@@ -160,14 +160,19 @@ public final class HardwareSteps {
         boolean isTogether = isOfRack(alike.getFirst());
         StringBuilder text = new StringBuilder(action(alike));
         text.append(objects.size() > 1 && task.outage() != Outage.NONE && !isTogether ? ", one at a time." : ".").append(task.detail());
+        Optional<String> caution = Optional.empty();
         if (task.outage() != Outage.NONE) {
             List<Element> running = objects.stream().<Element>flatMap(object -> earlier(object).stream()).toList();
-            text.append(new SafeShutdown(before).around(running, task.outage() == Outage.POWERED_OFF, isTogether));
+            SafeShutdown.Precautions precautions = new SafeShutdown(before).around(running, task.outage() == Outage.POWERED_OFF,
+                    isTogether);
+            text.append(precautions.sentences());
+            caution = precautions.caution();
         }
         text.append(parts.isEmpty() ? "" : " During the move, while the power is off:");
         Groups.of(parts, Work::task).forEach(part -> text.append(" %s.%s".formatted(action(part), part.getFirst().task().detail())));
         return new ManualStep(task.stage().moment(), text.toString(), Optional.of(objects.getFirst().id()),
-                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered), task.outage() != Outage.NONE)), false);
+                Optional.of(new ManualStep.Hardware(action(alike), List.copyOf(covered), task.outage() != Outage.NONE)), false,
+                Optional.empty(), caution);
     }
 
     private static List<Element> objects(List<Work> works) {

@@ -43,11 +43,13 @@ record SafeShutdown(Facts facts) {
         }
     }
 
-    /// Returns sentences, each with a leading space.
-    ///
+    /// @param sentences each with a leading space
+    /// @param caution   says that the whole cluster stops, or may have to
+    record Precautions(String sentences, Optional<String> caution) {}
+
     /// @param isPoweredOff false if the objects only lose a network connection
     /// @param isTogether   false if they are worked on one at a time
-    String around(List<Element> objects, boolean isPoweredOff, boolean isTogether) {
+    Precautions around(List<Element> objects, boolean isPoweredOff, boolean isTogether) {
         Map<Procedure, List<String>> stops = new EnumMap<>(Procedure.class);
         List<String> vms = new ArrayList<>();
         List<Element> others = new ArrayList<>();
@@ -71,12 +73,15 @@ record SafeShutdown(Facts facts) {
             text.append(" Shut down or migrate the %s %s before the work on the host.".formatted(Count.form(vms.size(), "VM", "VMs"),
                     Ranges.all(vms)));
         }
+        Optional<String> caution = Optional.empty();
         if (stopsAll) {
             text.append(" The cluster needs %s, so run %s".formatted(names, Procedure.CLUSTER_NODE.commands("--all")));
+            caution = Optional.of("The work on %s stops the whole cluster.".formatted(names));
         } else if (!outages.stream().allMatch(PlannedOutage::isPredictable)) {
             text.append(" Unless the cluster survives a failure of %s, run %s".formatted(names, Procedure.CLUSTER_NODE.commands("--all")));
+            caution = Optional.of("The work on %s can require a stop of the whole cluster.".formatted(names));
         }
-        return text.toString();
+        return new Precautions(text.toString(), caution);
     }
 
     /// Returns whether the cluster uses the object, or a VM on it.
