@@ -66,12 +66,13 @@ class FoundVerdictsTest {
     }
 
     @Test
-    void checkCountsTheFixesOfRelatedFindingsToo() throws IOException {
+    void checkShowsAndCountsEachFixThatFixApplies() throws IOException {
         String cib = written(Files.readString(NO_PRIMARY).replace("</resources>", """
                 <bundle id='shop'><podman image='httpd'/><network control-port='3122'/>
                 <primitive id='web' class='ocf' provider='heartbeat' type='apache'/></bundle></resources>"""));
 
-        assertThat(Answer.to("check", cib).out()).containsOnlyOnce("  Fix: ").contains("Apply 2 automatic fixes");
+        assertThat(Answer.to("check", cib).out())
+                .containsSubsequence("  Fix: Add a monitor", "  Fix: Set the timeouts of web", "Apply 2 automatic fixes");
         assertThat(Answer.to("fix", cib, "-o", "-").err()).contains("RES-24 Add a monitor", "RES-23 Set the timeouts");
     }
 
