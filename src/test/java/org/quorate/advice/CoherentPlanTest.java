@@ -68,6 +68,7 @@ class CoherentPlanTest {
 
         assertThat(plan.advice()).singleElement()
                 .satisfies(step -> assertThat(step.changes()).containsExactly("Add the existing host n1 as a cluster node"));
+        assertThat(texts(plan.steps().getFirst())).contains("Assumed unused host: n1.");
     }
 
     @Test

@@ -12,10 +12,11 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Ranges;
 
-/// Adds a host to the cluster that has no other task, and whose name continues those of its peers: n1 beside n2 and n3.
+/// Adds a host to the cluster that has no task in the design, and whose name continues those of its peers: n1 beside n2 and n3.
 final class AddOmittedNode implements Cure {
 
     @Override
@@ -45,7 +46,9 @@ final class AddOmittedNode implements Cure {
     private static Candidate adding(Host host, MachineRole role, Trouble trouble) {
         Edit edit = trouble.edit("Add the existing host %s as a %s".formatted(host.name(), role.term()), draft -> joined(draft, host,
                 role));
-        return new Candidate(edit, Optional.of(host.id()), Candidate.Effort.MACHINE);
+        // A design does not say what else a host outside the cluster is used for.
+        Edit assuming = edit.assuming(List.of(new Assumed("unused host", host.name())));
+        return new Candidate(assuming, Optional.of(host.id()), Candidate.Effort.MACHINE);
     }
 
     private static Edit joined(Draft draft, Host host, MachineRole role) {
