@@ -118,7 +118,7 @@ public final class GoalSearch {
         return new GoalMatrix(columns, cells(columns, requirements, waivers, Depth.MISSES), List.of(), List.of());
     }
 
-    /// Returns the verdicts and trials of [#matrix] sooner. Its conditions, gaps and doubts about quorum are incomplete.
+    /// Returns the verdicts and trials of [#matrix] sooner. Its assumptions, gaps and doubts about quorum are incomplete.
     public GoalMatrix outline(Design design, LocalDate today, Collection<FailureKind> kinds) {
         return matrix(design, today, kinds, Depth.OUTLINE);
     }
@@ -141,7 +141,8 @@ public final class GoalSearch {
         List<GoalCell> cells = cells(columns, requirements, waivers, depth);
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
-        List<Assumption> notes = columns.isEmpty() ? List.of() : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns));
+        boolean needsNotes = !columns.isEmpty() && depth != Depth.OUTLINE;
+        List<Assumption> notes = needsNotes ? assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns)) : List.of();
         return new GoalMatrix(columns, cells, saved, Stream.concat(Conditions.of(cells).stream(), notes.stream()).toList());
     }
 
