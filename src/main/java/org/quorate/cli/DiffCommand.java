@@ -83,6 +83,8 @@ final class DiffCommand implements Callable<Integer> {
             script(comparison, name);
         } else {
             comparison.startState().ifPresent(start -> streams.notes().println("info: " + start.notice()));
+            // The moves need much memory for a moment, so they come before the simulations, whose results are kept.
+            comparison.moves();
             DiffReport report = new DiffReport(comparison, comparison.causes(() -> false));
             if (format == Format.text && name.equals("-")) {
                 report.print(streams.text());
