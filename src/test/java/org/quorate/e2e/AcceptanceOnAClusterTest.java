@@ -60,6 +60,7 @@ class AcceptanceOnAClusterTest {
             """;
     private static final List<String> NODES = List.of("pine1", "pine2", "pine3", "elm1", "fir1");
     private static final Pattern FENCED = Pattern.compile("(\\S+) is fenced by (\\S+) with (\\S+?)( \\(level \\d+\\))?(, because .*)?\\.");
+    private static final Pattern GUEST_FENCED = Pattern.compile("\\S+ is fenced by stopping (\\S+) on (\\S+)\\.");
     private static final Pattern STATE_FILE = Pattern.compile("Make (\\S+) fail on (\\S+): remove its state file\\.");
     private static final Pattern FENCED_BY_HAND = Pattern.compile("(\\S+) is fenced, and the command succeeds\\.");
     private static final Pattern RUNS = Pattern.compile("(\\S+) is running on (\\S+?)[,.]");
@@ -208,6 +209,10 @@ class AcceptanceOnAClusterTest {
             String agent = design.topology().named(Primitive.class, fencing.get().group(3)).orElseThrow().agent().type();
             return fenced(begin, fencing.get().group(1), by -> by.equals(agent + " on " + fencing.get().group(2)));
         }
+        Optional<MatchResult> ofGuest = GUEST_FENCED.matcher(text).results().findFirst();
+        if (ofGuest.isPresent()) {
+            return lastStop(ofGuest.get().group(1), ofGuest.get().group(2)).filter(at -> at >= begin);
+        }
         if (STOPPED.matcher(text).matches()) {
             return ClusterStatus.running(status).containsKey(text.split(" ")[0]) ? Optional.empty() : Optional.of(asked);
         }
@@ -231,6 +236,14 @@ class AcceptanceOnAClusterTest {
         return cluster.events().stream().flatMap(event -> POWER.matcher(event).results())
                 .filter(event -> event.group(1).equals(node) && by.test(event.group(2) + " on " + event.group(3)))
                 .map(event -> Double.valueOf(event.group(4))).filter(at -> at >= begin).findFirst();
+    }
+
+    /// Reads the log, because the next start replaces a stop in the status.
+    private Optional<Double> lastStop(String resource, String node) {
+        String times = cluster.output(node, """
+                grep 'Result of stop operation for %s on %s: ok' /var/log/pacemaker/pacemaker.log | cut -d' ' -f1-3 | date -f - +%%s.%%N
+                """.formatted(resource, node));
+        return times.lines().map(Double::valueOf).max(Double::compare);
     }
 
     /// The starts that the cluster remembers, as `web on fir1`, and when each was done.
