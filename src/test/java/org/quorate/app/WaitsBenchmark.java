@@ -133,7 +133,11 @@ public final class WaitsBenchmark {
         await(() -> stage.getScene().lookup(".goal-fix-card.found") != null || stage.getScene().lookup("#goal-fix-preview") != null);
         start.printSince("advice");
         awaitRest();
-        for (Command view : List.of(Command.VIEW_CLUSTER, Command.VIEW_SERVICES, Command.VIEW_TABLE, Command.VIEW_HARDWARE)) {
+        Clock beforeTable = Clock.now();
+        run(Command.VIEW_TABLE);
+        await(this::isAtRest);
+        beforeTable.printSince("table");
+        for (Command view : List.of(Command.VIEW_CLUSTER, Command.VIEW_SERVICES, Command.VIEW_HARDWARE)) {
             run(view);
             awaitRest();
         }
