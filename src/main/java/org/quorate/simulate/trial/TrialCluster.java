@@ -107,12 +107,6 @@ final class TrialCluster {
 
     /// Empty if the cluster has no quorum, or if a failing operation causes fencing and so hides the effect of the scores.
     private Optional<ClusterCondition> stable(ClusterCondition before, List<Event> events) {
-        Optional<ClusterCondition> after = next(before, events);
-        // A replica that has caught up can be promoted in a later transition.
-        return before.replication().states().isEmpty() ? after : after.flatMap(caughtUp -> next(caughtUp, List.of()));
-    }
-
-    private Optional<ClusterCondition> next(ClusterCondition before, List<Event> events) {
         if (whatIf.refusal().isPresent()) {
             return Optional.empty();
         }

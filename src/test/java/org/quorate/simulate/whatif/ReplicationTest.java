@@ -100,6 +100,17 @@ class ReplicationTest {
     }
 
     @Test
+    void aPreferredReplicaIsPromotedInTheStepInWhichItCatchesUp() {
+        Design design = Workloads.load("hana-scale-up",
+                text -> text.replace("order topology-then", "location home hana-clone role=Promoted 50000: hana1\norder topology-then"));
+
+        expect(design, "hana1 return:hana1", "-", "hana1", "hana-ip=hana1", "-");
+        expect(design, "standby:hana1 unstandby:hana1", "-", "hana1", "hana-ip=hana1", "-");
+        expect(design, "hana1 cut:hana@hana1 return:hana1", "-", "hana2", "hana-ip=hana2", "no-failover");
+        expect(design, "hana1 cut:hana@hana1 return:hana1 uncut:hana@hana1", "-", "hana1", "hana-ip=hana1", "-");
+    }
+
+    @Test
     void aNegativeScoreInTheStatusIsKept() throws Exception {
         Design design = Workloads.load("hana-scale-up");
         Facts facts = Facts.of(design.topology());

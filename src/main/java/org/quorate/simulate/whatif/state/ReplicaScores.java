@@ -84,11 +84,18 @@ public final class ReplicaScores {
         if (promoted().isEmpty() && replicas.primary().equals(Optional.of(node))) {
             return scores.promoted();
         }
-        if (replicas.current().contains(node) || replicas.primary().isEmpty()
+        if (replicas.current().contains(node) || followsPrimary(node) || replicas.primary().isEmpty()
                 || set.limit(node).filter(ReplicaScores::refuses).isPresent()) {
             return replicas.primary().isEmpty() && replicas.cut().contains(node) ? staleScore(node) : currentScore(node);
         }
         return staleScore(node);
+    }
+
+    /// Whether a running replica catches up, because it reaches a primary that has served throughout.
+    private boolean followsPrimary(String node) {
+        boolean continues = !replicas.isPrimaryLost() && promoted().equals(replicas.primary());
+        return continues && promoted().filter(replicas.current()::contains).filter(primary -> replicas.areLinked(primary, node))
+                .isPresent();
     }
 
     private String currentScore(String node) {
