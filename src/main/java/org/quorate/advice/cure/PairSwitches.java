@@ -7,12 +7,12 @@ import org.quorate.analysis.paths.LoneUplink;
 import org.quorate.compose.cabling.Uplinks;
 import org.quorate.model.edit.Edit;
 
-/// Makes two switches a pair of core switches, if a [LoneUplink] lets clients reach only one of them.
+/// Makes two switches a pair of core switches, if a [LoneUplink] lets clients or another site reach only one of them.
 final class PairSwitches implements Cure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        return trouble.cuts().flatMap(cut -> LoneUplink.cutting(trouble.topology(), cut.route().flow(), cut.state().cutBy()).stream())
+        return trouble.cuts().flatMap(cut -> LoneUplink.cutting(trouble.topology(), cut.route(), cut.state().cutBy()).stream())
                 .distinct().map(PairSwitches::candidate).toList();
     }
 
@@ -22,7 +22,8 @@ final class PairSwitches implements Cure {
         Edit edit = Edit.put("Make %s and %s a pair of core switches".formatted(below, core), Uplinks.with(uplink.core(), uplink.below()
                 .id()));
         return new Candidate(edit, Optional.of(uplink.core().id()), Effort.RECABLING)
-                .needing("With uplinks: [%s] on %s, the two are a pair. Make sure that %1$s has its own connection to the clients."
-                        .formatted(below, core));
+                .needing(
+                        "With uplinks: [%s] on %s, the two are a pair. Make sure that %1$s has its own way to clients and other sites."
+                                .formatted(below, core));
     }
 }

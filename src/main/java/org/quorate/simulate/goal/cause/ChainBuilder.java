@@ -77,7 +77,7 @@ final class ChainBuilder {
                 sorted(alike.stream().map(each -> each.source().name()).distinct().toList()),
                 sorted(alike.stream().flatMap(each -> each.destinations().stream())
                         .filter(end -> Collections.disjoint(end.needs(), cutBy)).map(Endpoint::name).distinct().toList()));
-        String reason = LoneUplink.cutting(facts.topology(), flow, parts)
+        String reason = LoneUplink.cutting(facts.topology(), route, parts)
                 .map(uplink -> ", because %s lists %s in its uplinks, and %2$s lists none".formatted(uplink.below().name(),
                         uplink.core().name())).orElse("");
         Phrase cause = Phrase.of("every path %s uses %s%s", ends, String.join(" or ", names), reason);
