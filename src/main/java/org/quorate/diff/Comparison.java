@@ -251,6 +251,11 @@ public final class Comparison {
         return designs.map(both -> both.goals().conditions()).orElse(List.of());
     }
 
+    /// Returns a sentence for each assumption on which the met goals rely.
+    public List<String> goalPremises() {
+        return designs.map(both -> both.goals().premises()).orElse(List.of());
+    }
+
     /// Groups the consequences that differ only in their objects, in the order of the first of each group.
     public List<SimilarConsequences> grouped(List<Consequence> consequences) {
         return judged().map(both -> SimilarConsequences.of(consequences, both.old(), both.now()))

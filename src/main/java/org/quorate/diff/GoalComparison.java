@@ -18,6 +18,7 @@ import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.search.Premises;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
@@ -110,6 +111,10 @@ final class GoalComparison {
 
     List<AlikeConditions> conditions() {
         return hasVerdicts() && after().isConditional() ? AlikeConditions.openIn(now.goals().cells()) : List.of();
+    }
+
+    List<String> premises() {
+        return hasVerdicts() ? new Premises(now.facts()).of(after()) : List.of();
     }
 
     /// Returns the errors of the later design, including its missed goals.

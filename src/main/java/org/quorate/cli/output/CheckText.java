@@ -14,8 +14,8 @@ import org.quorate.rules.Cause;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.search.Premises;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -60,7 +60,7 @@ public final class CheckText {
         if (designs.size() == 1) {
             printFound(designs.getFirst());
             printMissingInput(designs.getFirst());
-            printAssumedSizes(designs.getFirst());
+            printPremises(designs.getFirst());
         } else if (designs.stream().allMatch(design -> shortfall(design).isEmpty())) {
             shortfall.ifPresent(reason -> out.unwrapped("", Style.BOLD, "INCOMPLETE: " + reason, ""));
         }
@@ -94,11 +94,10 @@ public final class CheckText {
         }
     }
 
-    /// With `--verbose`, the list of assumptions has the same sentence.
-    private void printAssumedSizes(Checked design) {
-        if (!out.isVerbose() && design.goals().required().stream().anyMatch(cell -> !cell.is(GoalVerdict.NOT_MET))) {
-            design.goals().assumptions().stream().filter(each -> each.fact() == MissingFact.CAPACITY && !each.isCondition())
-                    .forEach(each -> out.line(each.text()));
+    /// With `--verbose`, the list of assumptions has the same sentences.
+    private void printPremises(Checked design) {
+        if (!out.isVerbose()) {
+            new Premises(design.assessment().check().facts()).of(design.goals()).forEach(out::line);
         }
     }
 
@@ -124,7 +123,7 @@ public final class CheckText {
                 headline(design).ifPresent(out::line);
                 printFound(design);
                 printMissingInput(design);
-                printAssumedSizes(design);
+                printPremises(design);
             }
             printWorstFirst(design);
             printTasks(design);

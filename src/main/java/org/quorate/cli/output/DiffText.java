@@ -51,6 +51,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         comparison.incompleteness().ifPresent(sentence -> out.line(Style.WARNING, sentence));
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         comparison.goalConditions().forEach(alike -> out.field("Met if: ", alike.clause() + "."));
+        comparison.goalPremises().forEach(out::line);
         newHardware();
         risks();
         consequences("Worse after the change", consequences(Consequence::isRegression));

@@ -55,7 +55,7 @@ public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
             sentences.add("Some goals cannot be decided: %s.".formatted(Names.first(gaps, NAMED)));
         }
         new StoppedServices(matrix).summary().ifPresent(sentences::add);
-        sentences.addAll(new Premises(facts).of(matrix, matrix.required()));
+        sentences.addAll(new Premises(facts).of(matrix));
         return String.join(" ", sentences);
     }
 

@@ -20,6 +20,11 @@ import org.quorate.simulate.goal.MissingFact;
 /// The assumptions that make no verdict conditional, but may require a purchase. They are shown beside a goal that is met.
 public record Premises(Facts facts) {
 
+    /// Returns a sentence for each one on which the goals rely.
+    public List<String> of(GoalMatrix matrix) {
+        return of(matrix, matrix.required());
+    }
+
     /// Returns a sentence for each one on which some cells rely.
     public List<String> of(GoalMatrix matrix, List<GoalCell> cells) {
         List<FailureKind> kinds = cells.stream().filter(GoalCell::isPromised).map(GoalCell::kind).filter(kind -> kind != FailureKind.CRASH)
