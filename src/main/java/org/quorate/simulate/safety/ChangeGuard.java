@@ -61,9 +61,9 @@ public final class ChangeGuard {
         WorseResultPrices worse = new WorseResultPrices(before, after);
         return common(before, after,
                 Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY,
-                        Kind.SINGLE_SBD_DISK))
+                        Kind.SINGLE_SBD_DISK, Kind.MANAGED_AGAIN))
                 .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(() -> worse.ofSingleFailures(start))
-                .comparing(worse::ofSlowerRecovery);
+                .comparing(worse::ofSlowerRecovery).comparing(() -> ManagedAgain.between(before, after));
     }
 
     /// Whether a change is unsafe for a reason that needs no rules or simulations.
