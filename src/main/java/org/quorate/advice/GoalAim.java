@@ -41,7 +41,7 @@ final class GoalAim implements Aim {
     public List<Weakness> weaknesses(CheckedDesign design, Set<Object> settled) {
         List<GoalMiss> open =
                 design.goals().misses().stream().filter(miss -> miss.isOpen() && !settled.contains(new GoalSymptom(miss).key())).toList();
-        return GoalCause.of(design.facts(), open).stream().sorted(Comparator.comparingInt(GoalAim::rank))
+        return GoalCause.forAdvice(design.facts(), open).stream().sorted(Comparator.comparingInt(GoalAim::rank))
                 .map(cause -> new Weakness(cause.description(), cause.chain(), cause.misses().stream().map(GoalSymptom::new).toList()))
                 .toList();
     }

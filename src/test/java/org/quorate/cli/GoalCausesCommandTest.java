@@ -25,6 +25,10 @@ class GoalCausesCommandTest {
         return check(CASES.resolve(name + ".yaml"));
     }
 
+    private static String sweep(Path design) {
+        return Answer.to("sweep", design.toString()).out().replaceAll("\\s+", " ");
+    }
+
     private Path changed(String name, String pattern, String replacement) throws IOException {
         String text = Files.readString(CASES.resolve(name + ".yaml"));
         return Files.writeString(folder.resolve(name + ".yaml"), text.replaceAll(pattern, replacement));
@@ -41,6 +45,64 @@ class GoalCausesCommandTest {
 
         assertThat(Answer.to("check", design.toString(), "--verbose").out()).contains("after a move: elk2 and elk3.")
                 .doesNotContain("Quorum is lost");
+    }
+
+    @Test
+    void anUnmanagedServiceIsNotSaidToStop() throws IOException {
+        String maintenance = "(?s)  resources:.*";
+        String ofCluster = "  properties: {maintenance-mode: true}\n  resources: [{primitive: web, agent: 'systemd:web'}]\n";
+
+        assertThat(check("unmanaged")).contains("GOAL-01: Pacemaker neither starts nor recovers web web is unmanaged.");
+        assertThat(check(changed("unmanaged", maintenance, ofCluster))).contains("neither starts nor recovers web")
+                .doesNotContain("web stops");
+    }
+
+    @Test
+    void anUnmanagedServiceHasAnotherCauseThanOneThatCannotStart() throws IOException {
+        Path design = changed("unmanaged", "  resources:\n", """
+                  constraints: [{location: ban-n1..ban-n3, resource: app, node: "n{n}", score: -INFINITY}]
+                  resources:
+                    - {primitive: app, agent: "systemd:app"}
+                """);
+
+        assertThat(check(design)).contains("Even if nothing fails, app stops", "neither starts nor recovers web");
+    }
+
+    @Test
+    void aPlanThatManagesAServiceAgainNamesTheRisk() throws IOException {
+        String design = Files.copy(CASES.resolve("unmanaged.yaml"), folder.resolve("unmanaged.yaml")).toString();
+        Answer plan = Answer.typing("\n", "fix", design, "--ask");
+
+        assertThat((plan.out() + plan.err()).replaceAll("\\s+", " "))
+                .containsOnlyOnce("Risk: Pacemaker may start, stop or move web. Make sure that no administrator is working on it.");
+    }
+
+    @Test
+    void theLossOfASiteIsNotListedUnderItsLink() {
+        assertThat(sweep(Path.of("src/test/resources/cases/causes/erp-in-two-rooms.yaml")))
+                .contains("If west fails, app stops. Quorum is lost (2 votes, 3 required). Other failures that miss the goal: east.")
+                .contains("If fibre fails").doesNotContain("uses fibre. Other failures");
+    }
+
+    @Test
+    void aMetGoalNamesTheMirrorThatItReliesOn() throws IOException {
+        Path sample = Path.of("samples/stretched-two-site.yaml");
+        String text = Files.readString(sample);
+        Path slower = Files.writeString(folder.resolve("slower.yaml"), text.replace("stonith-timeout: 160s", "stonith-timeout: 170s"));
+        Path hostsOnly = Files.writeString(folder.resolve("hosts.yaml"),
+                text.replace("crash, host, network, power, storage, rack, site", "host").replace("  siteFailOver: true\n", ""));
+        String premise = "the mirroring of lun-web is synchronous";
+
+        assertThat(check(sample)).containsOnlyOnce(premise);
+        assertThat(Answer.to("check", sample.toString(), "--verbose").out()).containsOnlyOnce(premise);
+        assertThat(Answer.to("diff", sample.toString(), slower.toString()).out()).containsOnlyOnce(premise);
+        assertThat(check(hostsOnly)).doesNotContain(premise);
+    }
+
+    @Test
+    void aLoneUplinkExplainsTheOnlyWayToAnotherSite() throws IOException {
+        assertThat(sweep(CASES.resolve("lone-uplink.yaml"))).contains("uses sw2, because sw1 lists sw2 in its uplinks");
+        assertThat(sweep(changed("lone-uplink", "through: sw1", "through: sw2"))).contains("uses sw2").doesNotContain("in its uplinks");
     }
 
     @Test

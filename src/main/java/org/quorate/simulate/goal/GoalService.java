@@ -9,10 +9,11 @@ import org.quorate.simulate.DisabledResources;
 /// @param type      a short description: `group of 3`, `promotable`, `in a guest node`
 /// @param instances the number of instances that run before any failure
 /// @param disabled  the service itself if it is disabled, or the disabled resource that keeps it stopped
-public record GoalService(Resource resource, String type, int instances, Optional<String> disabled) {
+/// @param isUnmanaged whether it has no instance only because it, or a resource that it needs, is unmanaged. It may really run
+public record GoalService(Resource resource, String type, int instances, Optional<String> disabled, boolean isUnmanaged) {
 
     public GoalService(Resource resource, String type, int instances) {
-        this(resource, type, instances, Optional.empty());
+        this(resource, type, instances, Optional.empty(), false);
     }
 
     public boolean isDisabled() {

@@ -35,7 +35,13 @@ public final class ServiceEffects {
         facts = whatIf.facts();
         reader = new EffectReader(whatIf);
         services = Services.of(facts).units().stream().filter(Services.Unit::isService)
-                .map(unit -> new GoalService(unit.resource(), type(unit), reader.usualInstances(unit.name()), disabled(unit))).toList();
+                .map(this::service).toList();
+    }
+
+    private GoalService service(Services.Unit unit) {
+        int instances = reader.usualInstances(unit.name());
+        boolean isUnmanaged = instances == 0 && Services.of(facts).isLeftOut(unit);
+        return new GoalService(unit.resource(), type(unit), instances, disabled(unit), isUnmanaged);
     }
 
     private Optional<String> disabled(Services.Unit unit) {

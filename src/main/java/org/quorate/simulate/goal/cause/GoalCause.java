@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -36,14 +37,25 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
     private enum Shortfall { DOWN, LOSES_DATA, TOO_FEW, TOO_SLOW }
 
     /// Groups open and accepted misses. Causes that miss an entry of `goals` come first, then outages.
+    /// The cure for a link or feed does not cure the loss of its site, so a site shares a cause only by its own chain.
     public static List<GoalCause> of(Facts facts, List<GoalMiss> misses) {
+        return of(facts, misses, miss -> miss.kind() == FailureKind.SITE);
+    }
+
+    /// The same for advice, which proves its changes for each miss. It cures a site together with the smaller failures in it.
+    public static List<GoalCause> forAdvice(Facts facts, List<GoalMiss> misses) {
+        return of(facts, misses, _ -> false);
+    }
+
+    private static List<GoalCause> of(Facts facts, List<GoalMiss> misses, Predicate<GoalMiss> isOwnRoot) {
         RootFailures roots = new RootFailures(facts);
         Map<Object, List<GoalMiss>> byRoot = new LinkedHashMap<>();
         for (List<GoalMiss> own : grouped(misses, miss -> List.of(miss.service().name(), category(miss)))) {
             List<GoalFailure> failures = own.stream().map(miss -> miss.trial().failure()).toList();
             for (GoalMiss miss : own) {
-                Object root = List.of(roots.root(miss.trial().failure(), failures).name(), category(miss));
-                byRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(miss);
+                GoalFailure failure = miss.trial().failure();
+                GoalFailure root = isOwnRoot.test(miss) ? failure : roots.root(failure, failures);
+                byRoot.computeIfAbsent(List.of(root.name(), category(miss)), _ -> new ArrayList<>()).add(miss);
             }
         }
         List<List<GoalMiss>> single = byRoot.values().stream().map(same -> withExampleFirst(same, roots)).toList();
@@ -77,10 +89,10 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         return List.of(category(example()), chain.root(), chain.root().kind() == CauseChain.Kind.QUORUM ? example().kind().word() : "");
     }
 
-    /// A cold start and a second outage have causes of their own.
+    /// A cold start, a second outage and an unmanaged service have causes of their own.
     private static Object category(GoalMiss miss) {
         boolean isFailback = shortfall(miss) == Shortfall.TOO_SLOW && miss.trial().effect().comeback().secondOutage().isPresent();
-        return List.of(shortfall(miss), miss.kind() == FailureKind.COLD_START, isFailback,
+        return List.of(shortfall(miss), miss.kind() == FailureKind.COLD_START, isFailback, miss.service().isUnmanaged(),
                 miss.waiver().map(waiver -> List.of(waiver.reason(), waiver.by(), waiver.until())));
     }
 
@@ -146,6 +158,9 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
 
     /// Describes the example, without a full stop: `If sw-san fails, shop and web1 to web6 stop`.
     public String title() {
+        if (example().service().isUnmanaged()) {
+            return "Pacemaker neither starts nor recovers " + Ranges.sorted(names(inTitle()));
+        }
         GoalTrial trial = example().trial();
         String effects = grouped(inTitle(), miss -> miss.trial().effect().state()).stream().map(GoalCause::effect)
                 .collect(Collectors.joining(", and "));

@@ -27,6 +27,10 @@ record StopCauses(Facts facts, Outcome outcome, ChainBuilder chain) {
             chain.add(resource, text);
             return chain.end(Kind.THRESHOLD, List.of(limit.get()), Phrase.of("%s %s", resource.name(), text));
         }
+        if (reason.equals(new FateReason.Unplaced(Reason.UNMANAGED))) {
+            chain.add(resource, "is unmanaged");
+            return chain.end(kind, List.of(resource.name(), reason.word()), Phrase.of("%s is unmanaged", resource.name()));
+        }
         String text = reason.text() + (kind == Kind.CAPACITY ? shortage(resource) : "");
         String state = reason instanceof FateReason.Unnoticed ? "is not recovered" : "cannot run";
         chain.add(resource, state + ": " + text);

@@ -96,6 +96,11 @@ public final class Services {
                 .map(cause -> facts.resources().outermost(cause).name()).distinct().toList();
     }
 
+    /// Whether an [#unmanaged] resource is the reason why predictions do not start a unit.
+    public boolean isLeftOut(Unit unit) {
+        return leftOut().map(Idle::resource).anyMatch(unit.enabled()::contains);
+    }
+
     private Stream<Idle> leftOut() {
         return StartState.of(facts).isImported() ? Stream.empty()
                 : Placement.estimate(facts).idle().stream().filter(idle -> idle.root() == Reason.UNMANAGED);
