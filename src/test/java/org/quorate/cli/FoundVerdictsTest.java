@@ -77,6 +77,19 @@ class FoundVerdictsTest {
     }
 
     @Test
+    void checkCountsTheFixesThatItDoesNotRepeat() throws IOException {
+        String job = """
+                <primitive id='%1$s' class='ocf' provider='heartbeat' type='Dummy'>
+                <meta_attributes id='%1$s-meta'><nvpair id='%1$s-typo' name='migration_threshold' value='3'/></meta_attributes>
+                <operations><op id='%1$s-monitor' name='monitor' interval='10s' timeout='30s'/></operations></primitive>""";
+        String jobs = job.formatted("job1") + job.formatted("job2");
+        String cib = written(Files.readString(NO_PRIMARY).replace("</resources>", jobs + "</resources>"));
+
+        assertThat(Answer.to("check", cib).out()).containsOnlyOnce("  Fix: ").contains("Apply 2 automatic fixes");
+        assertThat(Answer.to("fix", cib, "-o", "-").err().lines()).filteredOn(line -> line.startsWith("OPS-11 Change")).hasSize(2);
+    }
+
+    @Test
     void theFirstFixOfAnIgnoredPropertyKeepsFencingEnabled() throws IOException {
         assertThat(unwrapped(Answer.to("check", withProperty("fencing-enabled", "false"))))
                 .contains("Possible fix: Remove fencing-enabled. Or: Change fencing-enabled to stonith-enabled.");
