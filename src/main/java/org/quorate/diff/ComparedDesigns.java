@@ -33,18 +33,18 @@ final class ComparedDesigns {
         this.applied = applied;
         this.status = status;
         this.checker = checker;
-        earlier = facts(applied.before(), known);
-        later = facts(applied.after(), new KnownFacts(List.of(earlier)).and(known));
+        earlier = facts(applied.before(), known, status);
+        later = facts(applied.after(), new KnownFacts(List.of(earlier)).and(known), status);
         replacements = new Lazy<>(() -> new Replacements(earlier, later, changes));
         hardware = new Lazy<>(() -> new HardwareMatch(applied.before().topology(), applied.after().topology()));
         old = new Lazy<>(() -> verdicts(aligned().before(), facts(aligned().before()), Scope.everything(List.of())));
-        now = new Lazy<>(() -> verdicts(applied.after(), later, Scope.everything(List.of())));
+        now = new Lazy<>(() -> verdicts(applied.after(), usesStatus() ? later : later.withoutStatus(), Scope.everything(List.of())));
     }
 
     /// A new name breaks the scheduler's ties differently, which is neither better nor worse. So the earlier design is judged with the
-    /// new names, unless they cause or hide a kind of finding. A status has the old names.
+    /// new names, unless they cause or hide a kind of finding.
     private Alignment withNewNames() {
-        Design renamed = status.isPresent() ? applied.before() : replacements().renamed(applied.before());
+        Design renamed = replacements().renamed(applied.before());
         if (renamed.equals(applied.before())) {
             return applied;
         }
@@ -53,8 +53,13 @@ final class ComparedDesigns {
     }
 
     private Set<List<?>> kindsOfFindings(Design design) {
-        return checker.check(design, facts(design), _ -> true).findings().stream()
+        return checker.check(design, facts(design, known(), Optional.empty()), _ -> true).findings().stream()
                 .<List<?>>map(finding -> List.of(finding.rule(), finding.severity())).collect(Collectors.toSet());
+    }
+
+    /// A status has the old names, so designs with the new names are judged after a fresh start.
+    private boolean usesStatus() {
+        return status.isPresent() && aligned().equals(applied);
     }
 
     /// Returns the two designs as they are judged.
@@ -97,11 +102,16 @@ final class ComparedDesigns {
 
     /// A design with some differences taken back can be one of the two sides.
     Facts facts(Design variant) {
-        return facts(variant, known());
+        return facts(variant, known(), usesStatus() ? status : Optional.empty());
     }
 
-    private Facts facts(Design design, KnownFacts known) {
-        return known.of(checker.described(design).topology(), status);
+    /// The same for a variant of the [#applied] designs, which always has the status.
+    Facts appliedFacts(Design variant) {
+        return facts(variant, known(), status);
+    }
+
+    private Facts facts(Design design, KnownFacts known, Optional<Observed> start) {
+        return known.of(checker.described(design).topology(), start);
     }
 
     Verdicts verdicts(Design variant, Facts facts, Scope scope) {

@@ -195,8 +195,8 @@ public final class Comparison {
     public List<String> cautions() {
         List<String> sentences = new ArrayList<>();
         judged().ifPresent(both -> {
-            sentences.addAll(Interruptions.pendingFencing(both.old().facts(), both.now().facts()));
-            Interruptions.lostServices(moves(), both.now().facts()).ifPresent(sentences::add);
+            sentences.addAll(Interruptions.pendingFencing(both.earlier(), both.later()));
+            Interruptions.lostServices(moves(), both.later()).ifPresent(sentences::add);
         });
         if (status.isPresent()) {
             OperatorSettings.missingIn(before, after).stream().filter(OperatorSetting::canBeKept).forEach(setting -> sentences.add(
@@ -268,9 +268,10 @@ public final class Comparison {
                 && startState().filter(StartState::isImported).isEmpty();
     }
 
-    /// That of the earlier design; empty if it has no status, or nothing was simulated.
+    /// That of the earlier design; empty if it is judged without a status, or nothing was simulated.
     public Optional<StartState> startState() {
-        return judged().filter(_ -> status.isPresent()).map(both -> StartState.of(both.old().facts()));
+        return judged().filter(_ -> status.isPresent()).map(both -> both.old().facts()).filter(facts -> facts.observed().isPresent()).map(
+                StartState::of);
     }
 
     /// Every single failure, tried on both.

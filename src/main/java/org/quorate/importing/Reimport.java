@@ -40,7 +40,7 @@ import org.quorate.model.edit.References;
 
 /// Replaces in a design what the files define, and keeps what only the design knows: physical facts and which machine is
 /// which, where devices stand and draw power, intentions, diagram, notes, waivers and the names of secrets. Objects are
-/// matched by node name and CIB id, and resources also through a rename. A file that was not imported leaves its part as it was.
+/// matched by node name and CIB id, and also through a rename. A file that was not imported leaves its part as it was.
 final class Reimport {
 
     private final Design existing;
@@ -91,7 +91,7 @@ final class Reimport {
                 .filter(old -> !unsaid.hides(old) && imported.design().topology().named(Resource.class, old.name()).isEmpty()).toList());
         imported.design().topology().all(ClusterElement.class).forEach(element -> {
             Optional<ClusterElement> known = Optional.ofNullable(existingByKey.get(keys.next(element, element.name())))
-                    .or(() -> nodeId(element).map(byId::get)).or(() -> takeRenamed(unnamed, element));
+                    .or(() -> nodeId(element).map(byId::get)).or(() -> takeRenamed(unnamed, element)).or(() -> renamedNode(element));
             Element now = known.<Element>map(old -> sameOr(old, updated(old, unsaid.kept(old, element)))).orElseGet(() -> added(element));
             if (now instanceof ClusterNode node) {
                 nodes.put(element.id(), node);
@@ -109,6 +109,15 @@ final class Reimport {
         Optional<Resource> renamed = candidates.stream().filter(old -> isRenamed(old, fresh)).findFirst();
         renamed.ifPresent(candidates::remove);
         return renamed;
+    }
+
+    /// Returns the cluster node of the design that the CIB has under its first name.
+    private Optional<ClusterNode> renamedNode(ClusterElement fresh) {
+        if (!(fresh instanceof ClusterNode) || !imported.hasCib()) {
+            return Optional.empty();
+        }
+        return existing.topology().all(ClusterNode.class).filter(old -> NaturalId.firstName(old).equals(fresh.name()))
+                .filter(old -> imported.design().topology().named(ClusterNode.class, old.name()).isEmpty()).findFirst();
     }
 
     /// A rename in the design keeps the first name in the id. The provider of a node is also known by that node's name or address.

@@ -84,4 +84,26 @@ class ChangesOfClusterFilesTest {
 
         assertThat(answer.out()).contains("Nothing gets worse").doesNotContain("virtual machine");
     }
+
+    @ParameterizedTest
+    @CsvSource({"n1", "r1"})
+    void aRenameThatBreaksTiesDifferentlyIsNotWorse(String node) {
+        String design = folder.resolve("imported.yaml").toString();
+        Answer.to("import", CASES + "pending", "-o", design);
+        Answer.to("rename", design, node, "z" + node);
+
+        assertThat(Answer.to("diff", CASES + "pending", design).out()).contains("Nothing gets worse", "r1 is unclean");
+    }
+
+    @Test
+    void aRenamedNodeStaysOnItsHost() throws IOException {
+        String design = Files.copy(Path.of("samples/three-nodes-by-hand.yaml"), folder.resolve("design.yaml")).toString();
+        Path files = Files.createDirectory(folder.resolve("files"));
+        Answer.to("export", design, "--format", "cib", "-o", files.resolve("cib.xml").toString());
+        Answer.to("export", design, "--format", "corosync", "-o", files.resolve("corosync.conf").toString());
+        Answer.to("rename", design, "node1", "lion");
+
+        assertThat(Answer.to("diff", files.toString(), design).out()).contains("Nothing gets worse").doesNotContain("- host",
+                "improvement");
+    }
 }
