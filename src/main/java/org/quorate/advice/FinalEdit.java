@@ -3,13 +3,18 @@ package org.quorate.advice;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Note;
 import org.quorate.analysis.Lazy;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingChanges;
+import org.quorate.finding.Severity;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
@@ -116,6 +121,36 @@ final class FinalEdit {
     List<Price> passingDangers(Part part) {
         boolean hasAny = part != parts.getLast() && prices(part.advice()).anyMatch(this::isPassing);
         return hasAny ? pricesUpTo(part.advice().getLast().after()).stream().filter(this::isPassing).toList() : List.of();
+    }
+
+    /// Returns the recovery that the whole plan makes slower, if this part is the first to have that effect.
+    List<Price> slowerRecovery(Part part) {
+        List<Price> lasting = ChangeGuard.slowerRecovery(start(), finished());
+        return !lasting.isEmpty() && isFirstWith(part, design -> ChangeGuard.slowerRecovery(start(), design).equals(lasting)) ? lasting
+                : List.of();
+    }
+
+    /// Returns the rules of the errors and warnings that the whole plan adds, and that this part is the first to add.
+    /// A finding that makes a part unsafe is among its dangers instead.
+    List<String> newlyReportedRules(Part part) {
+        List<String> ofDangers = parts.stream().flatMap(each -> each.dangers().stream()).flatMap(price -> price.finding().stream())
+                .map(Finding::rule).toList();
+        List<String> rules = new ArrayList<>();
+        for (String rule : newlyReportedRules(finished())) {
+            if (!ofDangers.contains(rule) && isFirstWith(part, design -> newlyReportedRules(design).contains(rule))) {
+                rules.add(rule);
+            }
+        }
+        return rules;
+    }
+
+    private List<String> newlyReportedRules(CheckedDesign design) {
+        return FindingChanges.between(start().findings(), design.findings()).added().stream()
+                .filter(finding -> finding.severity() != Severity.INFO).map(Finding::rule).distinct().toList();
+    }
+
+    private boolean isFirstWith(Part part, Predicate<CheckedDesign> result) {
+        return parts.stream().filter(each -> result.test(each.advice().getLast().after())).findFirst().equals(Optional.of(part));
     }
 
     private static String label(List<String> instructions, boolean isUnsafe) {

@@ -39,6 +39,8 @@ public sealed interface Proposal permits Advice, NoAdvice {
         CHANGE,
         /// the reason why a change is unsafe
         WARNING,
+        /// what is worse afterwards, but not unsafe
+        DRAWBACK,
         /// the hardware to buy
         PURCHASE,
         /// hardware that is required, and rarely has to be bought

@@ -85,7 +85,7 @@ final class StepText {
             lines.add(new Line(Role.DETAIL, "Condition", "This holds " + Assumption.onlyIf(ofNewObjects) + "."));
         }
         add(Role.DETAIL, "Note", missingBmcs(), lines);
-        part.drawbacks().stream().filter(each -> !each.isUnsafe()).forEach(each -> lines.add(new Line(Role.DETAIL, each.line())));
+        lines.addAll(drawbacks());
         add(Role.DETAIL, "Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         Stream<String> ofHardware = part.instructions().manualSteps().stream().filter(step -> step.hardware().isPresent())
                 .flatMap(step -> step.caution().stream());
@@ -93,6 +93,19 @@ final class StepText {
         // A stop of the cluster is among the interruptions.
         Stream<ManualStep> work = part.instructions().furtherSteps().stream().filter(step -> !step.isOfStop());
         add(Role.RISK, "Risk", work.flatMap(step -> step.caution().stream()), lines);
+        return lines;
+    }
+
+    /// Times and findings are compared with the design before the plan, as `diff` compares them.
+    private List<Line> drawbacks() {
+        List<Line> lines = new ArrayList<>();
+        Stream<Price> ofStep = part.drawbacks().stream().filter(each -> !each.isUnsafe() && each.kind() != Price.Kind.SLOWER_RECOVERY);
+        Stream.concat(ofStep, edit.slowerRecovery(part).stream()).forEach(each -> lines.add(new Line(Role.DRAWBACK, each.line())));
+        List<String> rules = edit.newlyReportedRules(part).stream().map(id -> "%s (%s)".formatted(id, edit.finished().titleOf(id)))
+                .toList();
+        if (!rules.isEmpty()) {
+            lines.add(new Line(Role.DRAWBACK, "New findings afterwards", Names.listed(rules) + "."));
+        }
         return lines;
     }
 

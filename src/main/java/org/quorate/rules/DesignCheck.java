@@ -152,6 +152,11 @@ public final class DesignCheck implements CheckedDesign {
     }
 
     @Override
+    public String titleOf(String rule) {
+        return checker.rules().page(rule).map(RulePage::title).orElse(rule);
+    }
+
+    @Override
     public boolean isExempt(Finding finding) {
         return FixExemption.covers(finding);
     }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.GoalCases;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.Consequence;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.model.Design;
 import org.quorate.rules.DesignCheck;
@@ -49,5 +53,46 @@ class WholePlanTest {
         Plan plan = Advise.goals(draft("missing-order-called-unsafe"));
 
         assertThat(plan.advice()).singleElement().matches(step -> !step.isUnsafe());
+    }
+
+    private static List<String> slowerRecoveries(Design design, Plan plan) {
+        Comparison comparison = Comparison.of(design, plan.edit().orElseThrow().apply(design), Optional.empty(), Advise.CHECKER);
+        return comparison.consequences().stream().map(Consequence::topic).filter(topic -> topic.startsWith("Recovery time")).toList();
+    }
+
+    @Test
+    void aRecoveryThatOnlyThePlanMakesPossibleIsNotSlower() throws IOException {
+        Design design = draft("../chosen-settings/rooms");
+        Plan plan = Advise.goals(design);
+
+        assertThat(slowerRecoveries(design, plan)).noneMatch(topic -> topic.contains("host"));
+        assertThat(plan.remarks()).noneMatch(line -> line.startsWith("Slower afterwards"));
+    }
+
+    @Test
+    void aSlowerRecoveryIsTheOneThatDiffReports() throws IOException {
+        Design design = draft("../window-ship/two-buildings-one-array");
+        Plan plan = Advise.goals(design);
+
+        assertThat(slowerRecoveries(design, plan)).containsExactly("Recovery time of orthanc (host)");
+        assertThat(plan.remarks()).noneMatch(line -> line.contains("more to recover from the failure of klinik"));
+    }
+
+    @Test
+    void theStepThatSlowsARecoverySaysSo() throws IOException {
+        Design design = draft("../advice/switch-before-feed");
+        Plan plan = Advise.goals(design);
+
+        assertThat(slowerRecoveries(design, plan)).containsExactly("Recovery time of orthanc (crash)");
+        assertThat(plan.remarks()).containsOnlyOnce(
+                "Slower afterwards: orthanc needs 14 s more to recover from the failure of crash:drbd-pacs.");
+    }
+
+    @Test
+    void aNewWarningIsNamedOnce() throws IOException {
+        Plan plan = Advise.goals(draft("farm-in-one-rack"));
+
+        assertThat(plan.remarks()).filteredOn(line -> line.contains("FEN-51"))
+                .containsExactly("New findings afterwards: FEN-51 (Fencing depends on a single power source).");
     }
 }

@@ -15,6 +15,7 @@ import org.quorate.text.Groups;
 public record AdviceText(TextOutput out) {
 
     private static final String INDENT = "     ";
+    private static final Set<Role> OF_DIFFERENCE = Set.of(Role.CHANGE, Role.WARNING, Role.DRAWBACK, Role.RISK);
 
     /// @param explained the causes that the reader already knows
     void printPlan(Plan plan, List<GoalCause> explained) {
@@ -40,7 +41,7 @@ public record AdviceText(TextOutput out) {
     public void printDifference(Plan applied, List<PlanStep> shown) {
         List<Line> known = shown.stream().flatMap(step -> step.lines().stream()).toList();
         List<Line> changes = applied.steps().stream().flatMap(step -> step.lines().stream())
-                .filter(line -> Set.of(Role.CHANGE, Role.WARNING, Role.RISK).contains(line.role()) && !known.contains(line)).toList();
+                .filter(line -> OF_DIFFERENCE.contains(line.role()) && !known.contains(line)).toList();
         if (!changes.isEmpty()) {
             out.paragraph();
             out.line("You applied only a part of the plan, so these changes differ from its text:");

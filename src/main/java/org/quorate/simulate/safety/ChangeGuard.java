@@ -66,6 +66,11 @@ public final class ChangeGuard {
                 .comparing(worse::ofSlowerRecovery).comparing(() -> ManagedAgain.between(before, after));
     }
 
+    /// Returns the one price of advice that is about time; empty if no required recovery is slower.
+    public static List<Price> slowerRecovery(CheckedDesign before, CheckedDesign after) {
+        return new WorseResultPrices(before, after).ofSlowerRecovery();
+    }
+
     /// Whether a change is unsafe for a reason that needs no rules or simulations.
     public static boolean isPlainlyUnsafe(Facts before, Facts after) {
         return !FencingLoss.newRemoteWatchdogs(before, after).isEmpty();

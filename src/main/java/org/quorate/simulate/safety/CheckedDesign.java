@@ -23,6 +23,8 @@ public interface CheckedDesign {
     /// Returns all findings, including those that are accepted or disabled.
     List<Finding> allFindings();
 
+    String titleOf(String rule);
+
     /// Returns the required verdicts as `check` shows them: unknown where a finding casts doubt on the simulation.
     GoalMatrix goals();
 

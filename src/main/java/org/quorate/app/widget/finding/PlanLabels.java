@@ -43,7 +43,8 @@ public final class PlanLabels {
         if (outline.sections().size() > 1) {
             lines.add(new Line(Role.DETAIL, "The plan has %d steps.".formatted(outline.sections().size())));
         } else if (plan.isUnsafe() || Role.PURCHASE.among(lines).isEmpty()) {
-            outline.sections().stream().flatMap(section -> section.lines().stream()).filter(line -> line.role() != Role.DETAIL)
+            outline.sections().stream().flatMap(section -> section.lines().stream()).filter(line -> line.role() == Role.CHANGE || line
+                    .role() == Role.WARNING)
                     .forEach(lines::add);
         }
         return lines;
