@@ -29,7 +29,7 @@ import org.quorate.text.Ranges;
 
 /// A design after some candidates.
 ///
-/// @param isUnsafe whether a change is known to be unsafe before any simulation
+/// @param isUnsafe whether a change is known to be unsafe before any failure is simulated
 /// @param moved    the objects that the changes have put into another place
 record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean isUnsafe, Set<ElementId> moved) {
 
@@ -104,8 +104,9 @@ record ChangedDesign(List<Change> changes, Design design, Facts facts, boolean i
         List<Change> all = new ArrayList<>(changes);
         all.add(!all.isEmpty() && continues(all.getLast(), next) ? all.removeLast().with(candidate)
                 : new Change(next.cure(), next.isWayRound(), List.of(candidate)));
-        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after),
-                Set.copyOf(allMoved)));
+        boolean isNowUnsafe = isUnsafe || ChangeGuard.isPlainlyUnsafe(facts, after)
+                || (!next.cure().enablesOthers() && ChangeGuard.stopsResources(facts, after));
+        return Optional.of(new ChangedDesign(List.copyOf(all), changed, after, isNowUnsafe, Set.copyOf(allMoved)));
     }
 
     /// Takes back an earlier change. That needs no consequences and no screening, because it restores what the owner had.

@@ -76,6 +76,11 @@ public final class ChangeGuard {
         return !FencingLoss.newRemoteWatchdogs(before, after).isEmpty();
     }
 
+    /// Whether a change stops a resource although nothing fails. A failure then seems to do less harm.
+    public static boolean stopsResources(Facts before, Facts after) {
+        return StoppedServices.stopsAny(before, after);
+    }
+
     /// Rejects a candidate for advice without rules or simulations: it must erase no fact, Corosync must start, and each fencing
     /// method must work.
     public static boolean passesScreening(Facts before, Facts after) {

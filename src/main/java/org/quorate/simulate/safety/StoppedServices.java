@@ -40,6 +40,12 @@ final class StoppedServices {
         return prices;
     }
 
+    static boolean stopsAny(Facts before, Facts after) {
+        StoppedServices services = new StoppedServices();
+        services.compare(Placement.startable(before), Placement.startable(after));
+        return !services.stopped.isEmpty();
+    }
+
     private void compare(Facts before, Facts after) {
         RunningResources earlier = RunningResources.of(before, StartState.of(before).startup());
         RunningResources later = RunningResources.of(after, StartState.of(after).startup());
