@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.ProofSize;
+import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -29,10 +30,24 @@ class RepairLawTest {
         verify(slips().sample(2, ProofSize.CURRENT.of(1000)));
     }
 
-    /// The place of a quorum device is listed with the settings, but says which machine runs qnetd.
+    @Test
+    void holdsForThePlaceOfAQuorumDevice() throws IOException, UnusableFileException {
+        verify(slips().all().stream().filter(RepairLawTest::movesQnetd).toList());
+    }
+
     private static RelevantSlips slips() throws IOException, UnusableFileException {
-        List<Slip> ofSettings = RelevantSlips.read().ofSettings().all();
-        return new RelevantSlips(ofSettings.stream().filter(slip -> !slip.field().key().equals("quorumDevices.place")).toList());
+        return new RelevantSlips(RelevantSlips.read().ofSettings().all().stream().filter(slip -> !removesQnetdHost(slip)).toList());
+    }
+
+    private static boolean movesQnetd(Slip slip) {
+        return slip.field().key().equals("quorumDevices.place");
+    }
+
+    /// A rack or site as the place implies a qnetd host there. With a cluster node as the place, and no other machine with the address,
+    /// the design has no such host any more. That changes hardware, and the plan has to buy one.
+    private static boolean removesQnetdHost(Slip slip) {
+        Facts facts = movesQnetd(slip) ? read(slip).map(design -> Facts.of(design.topology())).orElse(null) : null;
+        return facts != null && facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).isPresent();
     }
 
     private static void verify(List<Slip> slips) {

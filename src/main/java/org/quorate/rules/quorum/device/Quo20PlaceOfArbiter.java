@@ -1,12 +1,17 @@
 package org.quorate.rules.quorum.device;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
+import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Flow;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.NetworkPath;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -15,6 +20,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.BuiltInRule;
@@ -59,7 +65,16 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
                 .map(where -> Problem.of("The qnetd host of quorum device %s is %s, which is part of this cluster."
                         .formatted(device.name(), where), device.id()).at("host")
                         .because("If %s fails or is powered off, the cluster also loses the vote of the quorum device.".formatted(where)))
-                .map(problem -> addressOfPlace(facts, device).map(problem::choice).orElse(problem));
+                .map(problem -> addressOfPlace(facts, device).or(() -> placeOfAddress(facts, device)).map(problem::choice).orElse(problem));
+    }
+
+    /// If the address of qnetd belongs to a machine outside the cluster, only the place is wrong.
+    private static Optional<Edit> placeOfAddress(Facts facts, QuorumDevice device) {
+        return facts.topology().find(facts.endpoints().place(device), Machine.class)
+                .filter(owner -> facts.nodes().role(owner.id()) == MachineRole.OUTSIDE)
+                .filter(owner -> device.place().filter(place -> !place.equals(owner.id())).isPresent())
+                .map(owner -> Edit.of("Set the place of %s to %s, which has its address".formatted(device.name(), owner.name()),
+                        design -> Changes.element(design, device.id(), QuorumDevice.class, each -> each.withPlace(Optional.of(owner.id())))));
     }
 
     /// If the design places qnetd on a machine outside the cluster, only the address is wrong.
@@ -68,10 +83,29 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
         if (place == null || facts.nodes().role(place.id()) != MachineRole.OUTSIDE) {
             return Optional.empty();
         }
-        return place.ports().stream().flatMap(port -> port.fixedAddress().stream()).findFirst().map(Addresses::plain)
-                .map(address -> Edit.of("Connect to qnetd at %s, the address of %s".formatted(address, place.name()),
-                        design -> Changes.element(design, device.id(), QuorumDevice.class,
-                                each -> each.withNet(Changes.option(each.net(), "host", Optional.of(address))))));
+        List<String> addresses = place.ports().stream().flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain).toList();
+        Optional<String> direct = addresses.stream().filter(address -> allNodesReach(facts, address, Quo20PlaceOfArbiter::needsNoRouter))
+                .findFirst();
+        return direct.map(address -> connecting(device, place, address))
+                .or(() -> addresses.stream().filter(address -> allNodesReach(facts, address, _ -> true)).findFirst()
+                        .map(address -> connecting(device, place, address)
+                                .assuming(List.of(new Assumed("route", "from the cluster nodes to " + address)))));
+    }
+
+    private static boolean allNodesReach(Facts facts, String address, Predicate<NetworkPath> isWanted) {
+        List<Endpoint> qnetd = List.of(facts.endpoints().at(address));
+        return facts.nodes().clusterNodes().stream()
+                .map(node -> facts.routes().of(new Flow(Flow.Purpose.QUORUM_DEVICE, address, facts.endpoints().of(node), qnetd, List.of())))
+                .allMatch(route -> route.isOpen(facts.faultTree().outage(List.of())) && route.paths().stream().anyMatch(isWanted));
+    }
+
+    private static boolean needsNoRouter(NetworkPath path) {
+        return path.from().network().equals(path.to().network());
+    }
+
+    private static Edit connecting(QuorumDevice device, Machine place, String address) {
+        return Edit.of("Connect to qnetd at %s, the address of %s".formatted(address, place.name()), design -> Changes.element(design,
+                device.id(), QuorumDevice.class, each -> each.withNet(Changes.option(each.net(), "host", Optional.of(address)))));
     }
 
     @Override
