@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.NewPdu;
@@ -20,20 +21,27 @@ import org.quorate.simulate.fencing.PowerSources;
 /// Moves the new power cords that do not fit into their PDU to another PDU of the same rack and feed, and adds one if none has room.
 final class OverflowPdus {
 
-    private OverflowPdus() {
+    private final Design design;
+    private final Lazy<Facts> facts;
+    private final Lazy<PowerSources> sources;
+
+    private OverflowPdus(Design design) {
+        this.design = design;
+        facts = new Lazy<>(() -> Facts.of(design.topology()));
+        sources = new Lazy<>(() -> new PowerSources(facts.get()));
     }
 
     static Edit added(Edit edit, Design before) {
         Edit all = edit;
-        Design design = edit.apply(before);
-        for (Equipment device : design.topology().all(Equipment.class).toList()) {
+        OverflowPdus pdus = new OverflowPdus(edit.apply(before));
+        for (Equipment device : pdus.design.topology().all(Equipment.class).toList()) {
             List<PowerSupply> old = before.topology().find(device.id(), Equipment.class).map(Equipment::supplies).orElse(List.of());
             for (int i = 0; i < device.supplies().size(); i++) {
                 PowerSupply cord = device.supplies().get(i);
-                Optional<Edit> move = old.contains(cord) || cord.outlet().isPresent() ? Optional.empty() : moving(device.id(), i, design);
+                Optional<Edit> move = old.contains(cord) || cord.outlet().isPresent() ? Optional.empty() : pdus.moving(device.id(), i);
                 if (move.isPresent()) {
                     all = all.then(move.get());
-                    design = move.get().apply(design);
+                    pdus = new OverflowPdus(move.get().apply(pdus.design));
                 }
             }
         }
@@ -41,24 +49,19 @@ final class OverflowPdus {
     }
 
     /// Returns empty if the cord of a power supply fits.
-    private static Optional<Edit> moving(ElementId id, int supply, Design design) {
+    private Optional<Edit> moving(ElementId id, int supply) {
         Topology topology = design.topology();
         Equipment device = topology.find(id, Equipment.class).orElseThrow();
         Pdu own = topology.find(device.supplies().get(supply).source(), Pdu.class).orElse(null);
-        if (own == null || own.outlets().isEmpty()) {
+        if (own == null || own.outlets().isEmpty() || sources.get().freeOutlets(own) >= 0) {
             return Optional.empty();
         }
-        Draft draft = new Draft(design, Facts.of(topology));
-        PowerSources sources = new PowerSources(draft.facts());
-        if (sources.freeOutlets(own) >= 0) {
-            return Optional.empty();
-        }
-        Optional<Pdu> spare = topology.all(Pdu.class)
-                .filter(pdu -> pdu.rack().equals(own.rack()) && pdu.feed().equals(own.feed()) && sources.freeOutlets(pdu) > 0).findFirst();
+        Optional<Pdu> spare = topology.all(Pdu.class).filter(pdu -> pdu.rack().equals(own.rack()) && pdu.feed().equals(own.feed()))
+                .filter(pdu -> sources.get().freeOutlets(pdu) > 0).findFirst();
         if (spare.isPresent()) {
             return Optional.of(plugging(device, supply, spare.get().id()));
         }
-        Offer added = NewPdu.beside(draft, own, topology.find(own.feed(), PowerFeed.class));
+        Offer added = NewPdu.beside(new Draft(design, facts.get()), own, topology.find(own.feed(), PowerFeed.class));
         return Optional.of(added.edit().then(plugging(device, supply, added.shows().getFirst())));
     }
 
