@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,9 @@ import org.quorate.model.Design;
 /// The rules find nothing wrong with the settings that a plan has chosen, or has made needless.
 class ChosenSettingsLawTest {
     private static final Path CASES = Path.of("src/test/resources/cases");
-    /// These ask for redundant hardware, which a plan buys only for a goal.
-    private static final Pattern HARDWARE_RULES = Pattern.compile("DOM-.*|NET-06|FEN-51");
+    /// These warn that a second power supply, fencing level or port shares a switch, network or power source with the first one or with
+    /// the BMC. They report nothing until the plan adds the second one. Only more hardware ends them, which a plan buys only for a goal.
+    private static final Set<String> PARTIAL_REDUNDANCY = Set.of("FEN-51", "DOM-10", "NET-06");
 
     @Test
     void holdsForSomeDrafts() throws IOException, UnusableFileException {
@@ -61,7 +62,8 @@ class ChosenSettingsLawTest {
         // A new node is like its peers, so it also shares their findings.
         return advice.getLast().after().findings().stream()
                 .filter(each -> before.stream().noneMatch(old -> old.rule().equals(each.rule()) && old.caseId().equals(each.caseId())))
-                .filter(each -> !HARDWARE_RULES.matcher(each.rule()).matches())
+                .filter(each -> !(PARTIAL_REDUNDANCY.contains(each.rule()) && each.severity() == Severity.WARNING && each.fixes()
+                        .isEmpty()))
                 .filter(each -> each.severity() != Severity.INFO || each.fixes().stream().anyMatch(fix -> !fix.choice())).toList();
     }
 }
