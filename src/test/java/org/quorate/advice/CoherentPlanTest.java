@@ -7,15 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.fencing.PowerSources;
 
 /// A plan agrees with its own notes, and says each thing in the step that needs it.
@@ -68,7 +73,7 @@ class CoherentPlanTest {
 
         assertThat(plan.advice()).singleElement()
                 .satisfies(step -> assertThat(step.changes()).containsExactly("Add the existing host n1 as a cluster node"));
-        assertThat(texts(plan.steps().getFirst())).contains("Assumed unused host: n1.");
+        assertThat(texts(plan.steps().getFirst())).contains("Assumed role of n1: cluster node, because of its name; no other use.");
     }
 
     @Test
@@ -100,6 +105,43 @@ class CoherentPlanTest {
                 .satisfies(step -> assertThat(step.changes()).containsExactly("Connect to qnetd at 10.1.0.50, the address of third"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"lan, 10.1.0.50, choice for QUO-20", "far, 10.7.0.50, route"})
+    void qnetdGetsAnAddressThatTheNodesReach(String network, String address, String assumed) throws IOException {
+        String ports = "[{network: far, address: 10.7.0.50}, {network: %s, address: 10.1.0.50}]".formatted(network);
+        Plan plan = plan(soundDesign("ffsplit").replace("host: 10.1.0.50", "host: 10.1.0.1").replace("networks: [",
+                "networks: [{name: far, purpose: management}, ")
+                .replace("[{network: lan, address: 10.1.0.50}]", ports));
+
+        assertThat(finished(plan).quorumDevice().orElseThrow().host()).contains(address);
+        assertThat(plan.edit().orElseThrow().assumed()).first().extracting(Assumed::what).isEqualTo(assumed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", controller: {port: {network: oob, through: oob-west}}"})
+    void aMissingBmcAddressIsAssumedInsteadOfBuyingSbdTargets(String bmc) throws IOException {
+        Plan plan = plan(draft("rooms-without-a-bmc").replace("far5, place: west", "far5, place: west" + bmc));
+        Topology topology = finished(plan);
+
+        assertThat(topology.cluster().sbd()).isEmpty();
+        assertThat(plan.edit().orElseThrow().assumed()).contains(new Assumed("BMC address", "198.51.100.5 for far5"));
+        assertThat(topology.named(Host.class, "far5").flatMap(Host::bmcPort))
+                .isEqualTo(topology.named(Host.class, "elm2").flatMap(Host::bmcPort));
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void remoteNodesWithoutFencingAndCapacityGetBoth(boolean clusterNodesHaveBmcs) throws IOException {
+        String draft = draft("one-cluster-node").replace("node: boss", "node: boss1..boss3").replace("name: boss", "name: boss1..boss3")
+                .replace("address: 10.4.0.1", "address: \"10.4.0.{n}\"");
+        Plan plan = plan(clusterNodesHaveBmcs ? draft.replace("10.4.9.1", "\"10.4.9.{n}\"")
+                : draft.replace("controller: {address: 10.4.9.1}, ", "").replace("fencing: {by: [controller], secret: bmc}", ""));
+
+        assertThat(plan.advice()).isNotEmpty();
+        assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
+    }
+
     @Test
     void anSbdTargetSharesARackThatThePlanBuysAnyway() throws IOException {
         Plan plan = plan(draft("ferry"));
@@ -109,7 +151,7 @@ class CoherentPlanTest {
         SharedStorage target = topology.named(SharedStorage.class, "sbd-target").orElseThrow();
         assertThat(target.supplies()).hasSize(2)
                 .allMatch(cord -> topology.find(cord.source(), Pdu.class).flatMap(Pdu::rack).equals(target.place()));
-        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("no BMC address for crew5"))
+        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("172.21.9.15 for crew5"))
                 .anyMatch(text -> text.startsWith("Manual work: Enable SBD"));
         assertThat(texts(plan.steps().getLast())).noneMatch(text -> text.startsWith("Manual work"));
     }

@@ -46,8 +46,8 @@ final class AddOmittedNode implements Cure {
     private static Candidate adding(Host host, MachineRole role, Trouble trouble) {
         Edit edit = trouble.edit("Add the existing host %s as a %s".formatted(host.name(), role.term()), draft -> joined(draft, host,
                 role));
-        // A design does not say what else a host outside the cluster is used for.
-        Edit assuming = edit.assuming(List.of(new Assumed("unused host", host.name())));
+        // A design does not say what a host outside the cluster is used for, and its name is only a hint.
+        Edit assuming = edit.assuming(List.of(new Assumed("role of " + host.name(), role.term() + ", because of its name; no other use")));
         return new Candidate(assuming, Optional.of(host.id()), Candidate.Effort.MACHINE);
     }
 

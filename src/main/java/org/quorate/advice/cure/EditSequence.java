@@ -40,7 +40,7 @@ final class EditSequence {
 
     EditSequence(Trouble trouble) {
         start = trouble.design();
-        draft = new Draft(start, trouble.facts());
+        draft = trouble.draft();
     }
 
     Draft draft() {
