@@ -31,12 +31,14 @@ class RepairLawTest {
     }
 
     @Test
-    void holdsForThePlaceOfAQuorumDevice() throws IOException, UnusableFileException {
-        verify(slips().all().stream().filter(RepairLawTest::movesQnetd).toList());
+    void holdsForEachPlaceOfAQuorumDevice() throws IOException, UnusableFileException {
+        List<Slip> ofSettings = RelevantSlips.read().ofSettings().all();
+        verify(ofSettings.stream().filter(slip -> movesQnetd(slip) && !removesQnetdHost(slip)).toList());
     }
 
+    /// Returns the slips that are too many to try them all.
     private static RelevantSlips slips() throws IOException, UnusableFileException {
-        return new RelevantSlips(RelevantSlips.read().ofSettings().all().stream().filter(slip -> !removesQnetdHost(slip)).toList());
+        return new RelevantSlips(RelevantSlips.read().ofSettings().all().stream().filter(slip -> !movesQnetd(slip)).toList());
     }
 
     private static boolean movesQnetd(Slip slip) {
@@ -46,7 +48,7 @@ class RepairLawTest {
     /// A rack or site as the place implies a qnetd host there. With a cluster node as the place, and no other machine with the address,
     /// the design has no such host any more. That changes hardware, and the plan has to buy one.
     private static boolean removesQnetdHost(Slip slip) {
-        Facts facts = movesQnetd(slip) ? read(slip).map(design -> Facts.of(design.topology())).orElse(null) : null;
+        Facts facts = read(slip).map(design -> Facts.of(design.topology())).orElse(null);
         return facts != null && facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).isPresent();
     }
 
