@@ -89,7 +89,7 @@ final class GoalAim implements Aim {
                     : "The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
         }
         sentences.addAll(new Premises(after.facts()).of(after.goals(), met));
-        remoteSbd(after.facts()).filter(_ -> !met.isEmpty()).ifPresent(sentences::add);
+        remoteSbd(before.facts(), after.facts()).filter(_ -> !met.isEmpty()).ifPresent(sentences::add);
         return new Promise(sentences, met, unknown, conditions(met),
                 unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
                 met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
@@ -105,11 +105,16 @@ final class GoalAim implements Aim {
                 .map(CellChange::now).filter(GoalCell::isPromised).distinct().toList();
     }
 
-    private static Optional<String> remoteSbd(Facts facts) {
-        List<String> nodes = facts.nodes().of(Node.Kind.REMOTE)
-                .filter(node -> facts.fencing().isByDisk(node) || facts.fencing().isByWatchdog(node)).map(Node::name).toList();
+    /// A step that sets up SBD on a remote node names this among its risks instead.
+    private static Optional<String> remoteSbd(Facts before, Facts after) {
+        List<String> nodes = remoteNodesWithSbd(after).stream().filter(remoteNodesWithSbd(before)::contains).toList();
         return nodes.isEmpty() ? Optional.empty()
                 : Optional.of("Assuming that a watchdog and sbd run on %s: Pacemaker cannot verify sbd there.".formatted(Ranges.of(nodes)));
+    }
+
+    private static List<String> remoteNodesWithSbd(Facts facts) {
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> facts.fencing().isByDisk(node) || facts.fencing().isByWatchdog(node))
+                .map(Node::name).toList();
     }
 
     private static boolean isMissed(GoalCell cell) {

@@ -112,7 +112,7 @@ class FinalEditTest {
                 "resources: [{primitive: n6, agent: \"ocf:pacemaker:remote\"}, ")));
         step(SbdDiskFencing.added(larger, List.of("/dev/sdb"), List.of("n1", "n2", "n3", "n4", "n5", "n6")));
 
-        assertThat(changes().getLast()).anyMatch(text -> text.startsWith("Fence all cluster nodes and n6 through the SBD disk"));
+        assertThat(changes().getLast()).anyMatch(text -> text.startsWith("Fence all nodes through the SBD disk"));
     }
 
     @Test

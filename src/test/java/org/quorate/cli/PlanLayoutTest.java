@@ -20,7 +20,9 @@ class PlanLayoutTest {
         int start = lines.indexOf("Plan to meet the goals");
 
         assertThat(lines).hasSizeLessThanOrEqualTo(55);
-        assertThat(joined(lines)).containsOnlyOnce("If main fails").containsOnlyOnce("If san1 fails").containsOnlyOnce("annex and fibre")
+        assertThat(joined(lines)).containsOnlyOnce("If main fails").containsOnlyOnce("If san1 fails").containsOnlyOnce("If annex fails")
+                .containsOnlyOnce("If fibre fails").containsOnlyOnce("Mirror volumes ris-lun and lab-lun of san1 to san2")
+                .containsOnlyOnce("Fence all nodes through the SBD disks")
                 .containsOnlyOnce("Manual work").doesNotContain("STOPPED RESOURCES", "pcs ")
                 .containsSubsequence("Quorum:", "Fencing:", "Plan to meet the goals", "Set up SBD on ctl1 to ctl3 and app1 to app4.");
         assertThat(joined(lines.subList(start, start + 10))).contains("1 storage array", "7 watchdogs", "stops the whole cluster",

@@ -114,7 +114,10 @@ record FencingInstructions(Delta delta) {
         if (!hasAllMembers) {
             return Ranges.sorted(named);
         }
-        return "all cluster nodes" + (named.isEmpty() ? "" : " and " + Ranges.sorted(named));
+        if (named.isEmpty()) {
+            return "all cluster nodes";
+        }
+        return nodes.containsAll(delta.later().nodes().all()) ? "all nodes" : "all cluster nodes and " + Ranges.sorted(named);
     }
 
     /// The delay of a new device decides which node survives a split.

@@ -304,6 +304,24 @@ final class HardwareWording {
                 .flatMap(each -> of(each, Altered.class)).anyMatch(back -> back.now().equals(Optional.of(device.id())));
     }
 
+    private static List<ElementId> newMirrors(Altered volume) {
+        List<ElementId> known = volume.old().map(Lun.class::cast).map(Lun::mirrors).orElse(List.of());
+        return ((Lun) volume.now().orElseThrow()).mirrors().stream().filter(id -> !known.contains(id)).toList();
+    }
+
+    /// Names all volumes of an array that get the same mirrors and witness as this one, so that they become one step.
+    private String mirroredAlike(Altered volume) {
+        Lun own = (Lun) volume.now().orElseThrow();
+        List<String> names = new ArrayList<>();
+        for (Altered other : of(volume.object(), Altered.class).toList()) {
+            if (other.now().orElse(null) instanceof Lun lun && lun.witness().equals(own.witness())
+                    && newMirrors(other).equals(newMirrors(volume))) {
+                names.add(lun.name());
+            }
+        }
+        return Count.form(names.size(), "the volume ", "volumes ") + Ranges.of(names);
+    }
+
     private List<HardwareTask> volumes(SharedStorage storage, Optional<Lun> old, Lun now, Altered value) {
         List<HardwareTask> tasks = new ArrayList<>();
         boolean isSbdDisk = after.cluster().sbd().filter(sbd -> sbd.disks().stream().anyMatch(now::holds)).isPresent();
@@ -312,11 +330,10 @@ final class HardwareWording {
                     ""));
         }
         String witness = listed(" in ", now.witness().stream());
-        List<ElementId> mirrors = now.mirrors().stream().filter(id -> old.filter(each -> each.mirrors().contains(id)).isEmpty()).toList();
+        List<ElementId> mirrors = newMirrors(value);
         if (!mirrors.isEmpty()) {
             boolean isLocal = PlaceTree.of(after).isInMachine(storage);
-            tasks.add(new HardwareTask(Stage.VOLUMES, (isLocal ? "Replicate the volume %s from" : "Mirror the volume %s of").formatted(now
-                    .name()),
+            tasks.add(new HardwareTask(Stage.VOLUMES, (isLocal ? "Replicate %s from" : "Mirror %s of").formatted(mirroredAlike(value)),
                     " to " + names(mirrors) + (witness.isEmpty() ? "" : ", with a witness" + witness))
                     .explained(" The copy must be synchronous and fail over automatically%s.".formatted(isLocal ? ", as with DRBD" : "")));
         } else if (old.isPresent() && !witness.isEmpty() && !now.witness().equals(old.get().witness())) {
