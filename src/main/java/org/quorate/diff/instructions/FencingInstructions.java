@@ -50,7 +50,7 @@ record FencingInstructions(Delta delta) {
         includeNewNodes(nodesByMeans);
         List<Instruction> sentences = new ArrayList<>();
         nodesByMeans.forEach((means, nodes) -> sentences
-                .add(Instruction.about("Fence %s through %s".formatted(names(nodes), means), Delta.elements(nodes))));
+                .add(Instruction.about("Fence %s through %s".formatted(targets(nodes), means), Delta.elements(nodes))));
         if (!watched.isEmpty()) {
             String how = delta.earlier().fencing().isByWatchdog() ? FenceDevices.WATCHDOG_AGENT : "diskless SBD";
             sentences.add(Instruction.about("Enable watchdog fencing for %s (%s)".formatted(names(watched), how), Delta.elements(watched)));
@@ -107,6 +107,11 @@ record FencingInstructions(Delta delta) {
         return means + (isLastLevel ? " as the last level" : "");
     }
 
+    private String targets(List<Node> nodes) {
+        boolean hasRemoteNodes = !nodes.stream().allMatch(Node::isClusterNode);
+        return hasRemoteNodes && nodes.containsAll(delta.later().nodes().all()) ? "all nodes" : names(nodes);
+    }
+
     private String names(List<Node> nodes) {
         List<Node> members = delta.later().nodes().clusterNodes();
         boolean hasAllMembers = members.size() > 1 && nodes.containsAll(members);
@@ -114,10 +119,7 @@ record FencingInstructions(Delta delta) {
         if (!hasAllMembers) {
             return Ranges.sorted(named);
         }
-        if (named.isEmpty()) {
-            return "all cluster nodes";
-        }
-        return nodes.containsAll(delta.later().nodes().all()) ? "all nodes" : "all cluster nodes and " + Ranges.sorted(named);
+        return "all cluster nodes" + (named.isEmpty() ? "" : " and " + Ranges.sorted(named));
     }
 
     /// The delay of a new device decides which node survives a split.
