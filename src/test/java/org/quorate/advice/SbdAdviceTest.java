@@ -81,9 +81,16 @@ class SbdAdviceTest {
                 "/dev/disk/by-id/spare");
         assertThat(advice.edit().assumed()).extracting(Assumed::what).contains("SBD disk");
         assertThat(advice.price().drawbacks()).extracting(Price::kind).contains(Price.Kind.SINGLE_SBD_DISK);
-        assertThat(advice.promise().text()).contains("cannot verify sbd");
-        assertThat(advice.text()).contains("pcs cluster stop --all", "sbd query-watchdog",
-                "sbd_remote");
+        assertThat(advice.text()).contains("pcs cluster stop --all", "sbd query-watchdog", "Without sbd_remote")
+                .doesNotContain("cannot verify sbd");
+    }
+
+    @Test
+    void aPromiseSaysThatItReliesOnTheExistingSbdOfRemoteNodes() throws IOException {
+        Design withSbd = finished(draft(RACKS)).after().design();
+        Design stricter = withSbd.withGoals(GoalCases.parsed("quorate: 7\ngoals: [{survive: [storage]}]").goals());
+
+        assertThat(finished(stricter).promise().text()).contains("cannot verify sbd");
     }
 
     @ParameterizedTest

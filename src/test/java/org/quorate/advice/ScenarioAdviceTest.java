@@ -123,7 +123,7 @@ class ScenarioAdviceTest {
                 row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add the rack rack-1. Add a quorum device (ffsplit) in rack-1"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C"),
                 row("an SBD disk behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
-                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "and r1 through the SBD disk"),
+                        .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Fence all nodes through the SBD disk"),
                 row("a watchdog where there is none", web(3), "fence-node1 host1",
                         "Enable watchdog fencing for all cluster nodes (diskless SBD)"),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
