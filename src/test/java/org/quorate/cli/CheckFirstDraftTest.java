@@ -52,7 +52,7 @@ class CheckFirstDraftTest {
     @Test
     void equalVotesAndAMissingMonitorAreOneEntryEach() {
         String text = draft("check", "erp-in-two-rooms");
-        assertThat(rulesByEntry(text)).contains("DOM-03 QUO-19 DOM-01 DOM-01 GOAL-01", "RES-24 GOAL-01");
+        assertThat(rulesByEntry(text)).contains("DOM-03 QUO-19 DOM-01 DOM-01 GOAL-01 GOAL-01", "RES-24 GOAL-01");
         assertThat(text).doesNotContain("second path");
         assertThat(draft("sweep", "erp-in-two-rooms")).containsIgnoringWhitespaces("erp is not recovered: no monitor detects the failure");
     }

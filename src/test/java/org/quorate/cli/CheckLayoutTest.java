@@ -33,8 +33,8 @@ class CheckLayoutTest {
         assertThat(check("check", HEALTHY)).containsExactly(
                 "Check incomplete: 0 errors, 0 warnings. 1 of 6 services meets its goals only under conditions.",
                 "", "GOAL-01: The verdict for db-3 is conditional (crash, host, rack, nodes). Met if db-3 starts within",
-                "49 s.", "Time limits apply to typical times (up to 251 s plus the database's own recovery), not worst cases",
-                "(up to 596 s).",
+                "49 s.", "Time limits apply to typical times (up to 251 s plus the database's own recovery), not to the worst",
+                "case (596 s).",
                 "Not checked: 1 rule (no data). See --verbose.");
     }
 

@@ -77,7 +77,7 @@ class PredictionLayoutTest {
                 Possibly slower: about 251 s plus the database's own recovery (db-3, if rack-b
                 fails).
                 Time limits apply to typical times (up to 251 s plus the database's own
-                recovery), not worst cases (up to 596 s).
+                recovery), not to the worst case (596 s).
 
                 12 of 77 single failures leave services stopped or unavailable. 1 also causes
                 loss of quorum.

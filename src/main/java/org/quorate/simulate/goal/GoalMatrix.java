@@ -79,7 +79,7 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
         Stream<GoalTrial> trials =
                 Stream.concat(limited.stream().flatMap(cell -> cell.trials().stream()), limitsEveryFailover ? failovers() : Stream.empty());
         return trials.flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
-                .map(time -> "Time limits apply to typical times (up to %d s%s), not worst cases (up to %d s)."
+                .map(time -> "Time limits apply to typical times (up to %d s%s), not to the worst case (%d s)."
                         .formatted(time.seconds(), time.addition(), time.worstSeconds()));
     }
 
