@@ -1062,16 +1062,6 @@ pdus.outlets:
   why: The number is used only to plan cables.
   source: docs/design-file.md
 
-siteLinks.from:
-  excuses: [swap]
-  why: The three sites stay connected in a ring.
-  source: docs/design-file.md
-
-siteLinks.to:
-  excuses: [swap]
-  why: The three sites stay connected in a ring.
-  source: docs/design-file.md
-
 sites.gateway:
   excuses: [omit, set true false]
   why: It concerns the clients, and the service has no address.
