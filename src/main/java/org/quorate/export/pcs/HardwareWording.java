@@ -319,7 +319,7 @@ final class HardwareWording {
                 names.add(lun.name());
             }
         }
-        return Count.form(names.size(), "the volume ", "volumes ") + Ranges.of(names);
+        return Count.form(names.size(), "the volume ", "volumes ") + Ranges.all(names);
     }
 
     private List<HardwareTask> volumes(SharedStorage storage, Optional<Lun> old, Lun now, Altered value) {

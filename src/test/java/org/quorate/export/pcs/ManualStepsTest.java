@@ -107,6 +107,16 @@ class ManualStepsTest {
     }
 
     @Test
+    void oneStepNamesEveryVolumeToMirror() throws UnusableFileException {
+        List<String> names = List.of("ash", "elm", "fir", "oak", "yew", "pine", "teak", "lime");
+        String plain = String.join(", ", names.stream().map("{name: %s}"::formatted).toList());
+        String mirrored = plain.replace("}", ", mirrors: [san-2]}");
+        String before = MIRRORED.replace("{name: data, size: 100, mirrors: [san-2]}", plain);
+
+        assertThat(steps(before, before.replace(plain, mirrored))).singleElement().asString().contains(names);
+    }
+
+    @Test
     void aNewMirrorOfAKnownArrayIsWork() throws UnusableFileException {
         List<String> work =
                 List.of(BEFORE + "Add the array san-2 in rack-2.", BEFORE
