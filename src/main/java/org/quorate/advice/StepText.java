@@ -6,11 +6,14 @@ import java.util.stream.Stream;
 import org.quorate.advice.FinalEdit.Part;
 import org.quorate.advice.Proposal.Line;
 import org.quorate.advice.Proposal.Role;
+import org.quorate.analysis.Facts;
 import org.quorate.diff.instructions.Instructions;
 import org.quorate.export.pcs.ManualStep;
 import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.export.pcs.WorkItem;
 import org.quorate.model.Element;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
 import org.quorate.model.edit.Assumed;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
@@ -81,6 +84,7 @@ final class StepText {
         if (!ofNewObjects.isEmpty()) {
             lines.add(new Line(Role.DETAIL, "Condition", "This holds " + Assumption.onlyIf(ofNewObjects) + "."));
         }
+        add(Role.DETAIL, "Note", missingBmcs(), lines);
         lines.addAll(drawbacks());
         add(Role.DETAIL, "Still after this failure", part.advice().stream().flatMap(this::remainingHarm), lines);
         Stream<String> ofHardware = part.instructions().manualSteps().stream().filter(step -> step.hardware().isPresent())
@@ -121,6 +125,23 @@ final class StepText {
     private List<Assumption> questions() {
         return conditions(part == edit.parts().getFirst() ? edit.parts() : List.of()).stream()
                 .filter(each -> isAboutObjectOf(edit.start(), each) && isAboutObjectOf(edit.finished(), each)).toList();
+    }
+
+    /// Says why some nodes get only SBD, while their peers have a BMC.
+    private Stream<String> missingBmcs() {
+        Facts before = part.advice().getFirst().before().facts();
+        Facts after = part.advice().getLast().after().facts();
+        List<String> hosts = before.nodes().all().stream()
+                .filter(node -> !before.fencing().isCovered(node) && (after.fencing().isByDisk(node) || after.fencing().isByWatchdog(node)))
+                .flatMap(node -> after.topology().find(node.machine(), Host.class).stream()).filter(host -> !hasBmc(host)).map(Host::name)
+                .toList();
+        return hosts.isEmpty() || after.topology().all(Host.class).noneMatch(StepText::hasBmc) ? Stream.empty()
+                : Stream.of("The design specifies no BMC address for %s, so the plan adds no BMC fencing there.".formatted(Ranges.of(
+                        hosts)));
+    }
+
+    private static boolean hasBmc(Host host) {
+        return host.controller().flatMap(ManagementController::address).isPresent();
     }
 
     /// Omits the remarks of earlier steps, such as what they assume.

@@ -15,6 +15,7 @@ import org.quorate.cli.GoalCases;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
@@ -119,14 +120,11 @@ class CoherentPlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", ", controller: {port: {network: oob, through: oob-west}}"})
-    void aMissingBmcAddressIsAssumedInsteadOfBuyingSbdTargets(String bmc) throws IOException {
+    void aMissingBmcAddressIsNamedAndNeverGuessed(String bmc) throws IOException {
         Plan plan = plan(draft("rooms-without-a-bmc").replace("far5, place: west", "far5, place: west" + bmc));
-        Topology topology = finished(plan);
 
-        assertThat(topology.cluster().sbd()).isEmpty();
-        assertThat(plan.edit().orElseThrow().assumed()).contains(new Assumed("BMC address", "198.51.100.5 for far5"));
-        assertThat(topology.named(Host.class, "far5").flatMap(Host::bmcPort))
-                .isEqualTo(topology.named(Host.class, "elm2").flatMap(Host::bmcPort));
+        assertThat(finished(plan).named(Host.class, "far5").orElseThrow().controller().flatMap(ManagementController::address)).isEmpty();
+        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("no BMC address for far5"));
         assertThat(plan.advice().getLast().after().goals().misses()).isEmpty();
     }
 
@@ -151,7 +149,7 @@ class CoherentPlanTest {
         SharedStorage target = topology.named(SharedStorage.class, "sbd-target").orElseThrow();
         assertThat(target.supplies()).hasSize(2)
                 .allMatch(cord -> topology.find(cord.source(), Pdu.class).flatMap(Pdu::rack).equals(target.place()));
-        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("172.21.9.15 for crew5"))
+        assertThat(texts(plan.steps().getFirst())).anyMatch(text -> text.contains("no BMC address for crew5"))
                 .anyMatch(text -> text.startsWith("Manual work: Enable SBD"));
         assertThat(texts(plan.steps().getLast())).noneMatch(text -> text.startsWith("Manual work"));
     }

@@ -128,7 +128,7 @@ class ScenarioAdviceTest {
                         "Enable watchdog fencing for all cluster nodes (diskless SBD)"),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
                         "Fence node1 through the PDU outlets (pdu) as the last level"),
-                row("the cause is cured, not the wait for it", five(), "host1 host2", "Fence node1 through the BMC"),
+                row("the cause is cured, not the wait for it", five(), "host1 host2", "Enable watchdog fencing"),
                 row("power for the host", powered(), "A", "Connect a second power supply of host1 to pdu2"),
                 row("power for one of two supplies", powered().supplies("host1", "pdu1", "pdu1"), "pdu1", "Move one power cord of host1 from pdu1 to pdu2"),
                 row("power for a switch", net().feed("A").feed("B").change(Switch.class, "sw", each -> each.withSupplies(List.of(

@@ -2,12 +2,17 @@ package org.quorate.advice.cure;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.fencing.DeviceLogin;
+import org.quorate.fencing.FenceDevices;
+import org.quorate.model.Design;
 import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.edit.Edit;
@@ -23,17 +28,22 @@ final class AddFenceDevice implements Cure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         List<Node> nodes = trouble.facts().fencing().isEnabled() ? trouble.unfenced().stream().filter(node -> FencingBuilder.hasRoom(trouble.facts(), node)).toList() : List.of();
-        BmcFencing bmcs = new BmcFencing(trouble.draft());
-        List<Node> controlled = nodes.stream().filter(node -> lacks(FenceAgent.CONTROLLER, node, trouble) && bmcs.isPossible(node))
-                .filter(node -> trouble.outage().works(Part.controller(node.machine().orElseThrow()))).toList();
+        List<Node> controlled = nodes.stream().filter(node -> lacks(FenceAgent.CONTROLLER, node, trouble) && host(node, trouble).filter(host -> isReady(host, trouble)).isPresent()).toList();
         // The device of a PDU serves all its outlets, so the peers get the same level.
         List<Node> withOutlets = trouble.facts().nodes().all().stream().filter(node -> canUseOutlets(node, trouble)).toList();
         List<Node> fed = nodes.stream().anyMatch(withOutlets::contains) ? withOutlets : List.of();
         return Stream.of(adding("the %s of %s (fence_ipmilan)".formatted(Count.form(controlled.size(), "BMC", "BMCs"), Names.listed(hosts(controlled, trouble).map(Host::name).toList(), 3)),
-                        controlled, bmcs.of(controlled)),
+                        controlled, design -> withBmcs(design, controlled, trouble)),
                 adding("the outlets of %s (fence_apc_snmp)".formatted(Names.listed(hosts(fed, trouble).flatMap(host -> units(host, trouble)).distinct().toList(), 3)), fed,
-                        Edit.of("", design -> new FencingBuilder(design).addOutlets(fed).build())))
+                        design -> new FencingBuilder(design).addOutlets(fed).build()))
                 .flatMap(Optional::stream).toList();
+    }
+
+    /// Fences the nodes without any fencing through their BMCs, so that a slower method is not their first level.
+    static Edit forUncovered(List<Node> nodes, Trouble trouble) {
+        List<Node> uncovered = nodes.stream().filter(node -> !trouble.facts().fencing().isCovered(node))
+                .filter(node -> host(node, trouble).flatMap(Host::controller).flatMap(ManagementController::address).isPresent()).toList();
+        return Edit.of("", design -> uncovered.isEmpty() ? design : withBmcs(design, uncovered, trouble));
     }
 
     private static boolean canUseOutlets(Node node, Trouble trouble) {
@@ -57,6 +67,10 @@ final class AddFenceDevice implements Cure {
         return host.supplies().stream().flatMap(supply -> supply.source().stream()).map(trouble::name);
     }
 
+    private static boolean isReady(Host host, Trouble trouble) {
+        return host.controller().flatMap(ManagementController::address).isPresent() && trouble.outage().works(Part.controller(host.id()));
+    }
+
     /// each is on an outlet of a PDU that can confirm, for whose outlets there is no fence device that would have to be changed
     private static boolean areReady(List<PowerSupply> supplies, Trouble trouble) {
         return !supplies.isEmpty() && supplies.stream().allMatch(supply -> supply.outlet().isPresent()
@@ -67,11 +81,15 @@ final class AddFenceDevice implements Cure {
         return trouble.facts().fencing().devices().stream().noneMatch(device -> trouble.facts().fencePaths().wiring().pdu(device).filter(pdu::equals).isPresent());
     }
 
-    private static Optional<Candidate> adding(String how, List<Node> nodes, Edit edit) {
-        if (nodes.isEmpty()) {
-            return Optional.empty();
-        }
-        String label = "Fence %s through %s".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 3), how);
-        return Optional.of(new Candidate(Edit.of(label, edit.change()).assuming(edit.assumed()), nodes.getFirst().machine(), Effort.CONFIGURATION));
+    private static Optional<Candidate> adding(String how, List<Node> nodes, UnaryOperator<Design> change) {
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(Candidate.of("Fence %s through %s".formatted(Names.listed(nodes.stream().map(Node::name).toList(), 3), how),
+                nodes.getFirst().machine(), Effort.CONFIGURATION, change));
+    }
+
+    private static Design withBmcs(Design design, List<Node> nodes, Trouble trouble) {
+        FencingBuilder builder = new FencingBuilder(design);
+        DeviceLogin login = DeviceLogin.BMC.orAsIn(design.topology(), FenceDevices.BMC_AGENT);
+        nodes.forEach(node -> builder.addBmc(node, trouble.facts().fencePaths().wiring().controllerAddress(node), login));
+        return builder.build();
     }
 }

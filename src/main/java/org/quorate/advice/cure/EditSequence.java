@@ -40,7 +40,7 @@ final class EditSequence {
 
     EditSequence(Trouble trouble) {
         start = trouble.design();
-        draft = trouble.draft();
+        draft = new Draft(start, trouble.facts());
     }
 
     Draft draft() {

@@ -39,8 +39,8 @@ final class FenceByWatchdog implements Cure {
     /// The watchdog is the last level, behind the BMCs.
     static Edit edit(String label, List<Node> nodes, Trouble trouble) {
         List<Node> watched = Stream.concat(trouble.facts().nodes().clusterNodes().stream(), nodes.stream()).distinct().toList();
-        Edit bmcs = new BmcFencing(trouble.draft()).forUncovered(watched);
-        return Edit.of(label, design -> new FencingBuilder(bmcs.apply(design)).addWatchdog(nodes).build()).assuming(bmcs.assumed());
+        Edit bmcs = AddFenceDevice.forUncovered(watched, trouble);
+        return Edit.of(label, design -> new FencingBuilder(bmcs.apply(design)).addWatchdog(nodes).build());
     }
 
     private static Candidate candidate(List<Node> nodes, Trouble trouble) {

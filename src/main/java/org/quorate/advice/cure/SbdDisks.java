@@ -86,7 +86,7 @@ final class SbdDisks {
 
     /// Sets up one disk on each storage, behind the BMCs.
     void setUp(List<ElementId> storages, List<Node> nodes) {
-        edits.apply(new BmcFencing(edits.draft()).forUncovered(nodes));
+        edits.apply(AddFenceDevice.forUncovered(nodes, trouble));
         List<String> paths = new ArrayList<>();
         for (ElementId storage : storages) {
             paths.add(provideDisk(array(storage)));

@@ -81,10 +81,6 @@ public final class Trouble {
         return design;
     }
 
-    Draft draft() {
-        return new Draft(design, facts());
-    }
-
     Facts facts() {
         return whatIf.facts();
     }
@@ -134,7 +130,7 @@ public final class Trouble {
 
     /// Returns an edit that is worked out again only for another design than this one.
     Edit edit(String label, Function<Draft, Edit> author) {
-        Edit own = author.apply(draft());
+        Edit own = author.apply(new Draft(design, facts()));
         Design result = own.apply(design);
         return Edit.of(label, other -> other.equals(design) ? result : author.apply(new Draft(other, Facts.of(other.topology()))).apply(
                 other))

@@ -1,15 +1,12 @@
 package org.quorate.compose.cabling;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
-import org.quorate.compose.Fresh;
-import org.quorate.compose.naming.CopyNames;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
@@ -35,12 +32,6 @@ public final class BmcAddresses {
     public Optional<String> of(Host host) {
         return host.controller().flatMap(ManagementController::address).or(() -> host.bmcPort().flatMap(Port::address))
                 .or(() -> Optional.ofNullable(ofDevices.get(host.id())));
-    }
-
-    /// Continues a row of IP addresses or of host names.
-    public static String next(Fresh fresh, String ofPeer, String peer, String name) {
-        String named = CopyNames.speakingOf(ofPeer, peer, name);
-        return fresh.address(List.of(ofPeer)).orElse(named.equals(ofPeer) ? name + "-bmc" : named);
     }
 
     public static Host with(Host host, String address) {

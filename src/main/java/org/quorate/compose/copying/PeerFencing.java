@@ -10,7 +10,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
 import org.quorate.compose.Draft;
-import org.quorate.compose.cabling.BmcAddresses;
+import org.quorate.compose.naming.CopyNames;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.fencing.FencingDraft;
@@ -112,7 +112,7 @@ final class PeerFencing {
     }
 
     private Optional<String> bmcDevice(FenceDevice model) {
-        Optional<String> address = model.address().map(ofPeer -> BmcAddresses.next(copied.fresh(), ofPeer, peer.name(), node.name()));
+        Optional<String> address = model.address().map(this::nextAddress);
         if (address.isEmpty()) {
             return Optional.empty();
         }
@@ -123,5 +123,11 @@ final class PeerFencing {
         ElementId id = duplicate(model).map(Element::id).orElseGet(() -> draft.freeId(Primitive.class, name));
         draft.put(FenceDevices.copy(id, name, FenceTargets.of(model.primitive(), model.description()), node.name(), address.get()));
         return Optional.of(name);
+    }
+
+    /// Continues a row of IP addresses or of host names.
+    private String nextAddress(String ofPeer) {
+        String named = CopyNames.speakingOf(ofPeer, peer.name(), node.name());
+        return copied.fresh().address(List.of(ofPeer)).orElse(named.equals(ofPeer) ? node.name() + "-bmc" : named);
     }
 }
