@@ -55,6 +55,7 @@ class GoalCausesCommandTest {
         assertThat(check("unmanaged")).contains("GOAL-01: Pacemaker neither starts nor recovers web web is unmanaged.");
         assertThat(check(changed("unmanaged", maintenance, ofCluster))).contains("neither starts nor recovers web")
                 .doesNotContain("web stops");
+        assertThat(sweep(CASES.resolve("unmanaged.yaml"))).contains("web Unmanaged").doesNotContain("web Stops");
     }
 
     @Test

@@ -164,6 +164,9 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
             return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : ServiceEffect.State.SERVES.label();
         }
         ServiceEffect effect = worst.get().effect();
+        if (service.isUnmanaged() && effect.state() == ServiceEffect.State.STOPS) {
+            return "Unmanaged";
+        }
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);
         if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.uninterrupted() < service.instances()))) {
             return (isTooFew ? effect.instances() : effect.uninterrupted()) + " of " + service.instances();
