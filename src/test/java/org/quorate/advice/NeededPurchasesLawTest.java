@@ -25,6 +25,7 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// Without any one purchase of a finished plan, a goal is missed or becomes conditional, or a new error or warning appears.
+/// If the plan misses a time limit, a purchase is also needed if the service stays down without it.
 class NeededPurchasesLawTest {
 
     @Test
@@ -114,10 +115,12 @@ class NeededPurchasesLawTest {
     private static Set<Object> faults(CheckedDesign design) {
         Stream<Object> findings = design.findings().stream().filter(each -> each.severity() != Severity.INFO).map(each -> each.id());
         Stream<Object> misses = design.goals().misses().stream().map(miss -> new GoalSymptom(miss).key());
+        Stream<Object> outages = design.goals().misses().stream().filter(miss -> miss.trial().effect().isDown())
+                .map(miss -> List.of("stays down", new GoalSymptom(miss).key()));
         Stream<Object> doubts = design.goals().cells().stream().filter(cell -> cell.verdict().isPresent() && !cell.isPromised())
                 .map(cell -> List.of(cell.service().name(), cell.kind()));
         Stream<Object> conditions = design.goals().cells().stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen)
                 .map(each -> List.of(each.fact(), each.part()));
-        return Stream.of(findings, misses, doubts, conditions).flatMap(each -> each).collect(Collectors.toSet());
+        return Stream.of(findings, misses, outages, doubts, conditions).flatMap(each -> each).collect(Collectors.toSet());
     }
 }
