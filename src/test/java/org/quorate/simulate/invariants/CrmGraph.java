@@ -79,6 +79,10 @@ final class CrmGraph {
         return fencedGuests;
     }
 
+    boolean fences(String node) {
+        return actions.containsValue(Action.fence(node));
+    }
+
     /// Returns each action with those that it waits for, directly or not.
     Map<Action, Set<Action>> waits() {
         Map<Action, Set<Action>> waits = new LinkedHashMap<>();

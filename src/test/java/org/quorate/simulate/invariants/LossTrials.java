@@ -83,12 +83,13 @@ final class LossTrials {
             Outcome loss = whatIf.next(whatIf.running(), events);
             PacemakerInvariants invariants = checked(whatIf, resources, loss, label);
             invariants.checkLoss(node.name(), unfenceable);
-            if (!stopFails) {
+            boolean schedulerSurvives = facts.nodes().all().stream().anyMatch(other -> other.isClusterNode() && !other.equals(node));
+            if (!stopFails && schedulerSurvives) {
                 String failure = node.isClusterNode() ? "--node-fail=" + node.name()
                         : "--op-inject=%s_monitor_10000@%s=%d".formatted(resource, holder, node.kind() == Node.Kind.GUEST ? 7 : 1);
                 Optional<CrmGraph> graph = CrmGraph.of(running, List.of(failure, "--quorum=" + loss.isQuorate()), folder);
                 invariants.checkOrder(graph.orElse(CrmGraph.EMPTY));
-                graph.ifPresent(invariants::checkGuests);
+                graph.ifPresent(found -> invariants.checkGuests(found, node.name()));
                 comparedWaits += invariants.comparedWaits();
             }
             if (setup == FencingSetup.AS_CONFIGURED) {

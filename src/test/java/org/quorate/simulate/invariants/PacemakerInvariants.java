@@ -167,10 +167,12 @@ final class PacemakerInvariants {
         }
     }
 
-    /// The guest nodes that are fenced are those of the graph.
-    void checkGuests(CrmGraph graph) {
-        Set<String> fenced = outcome.fencedGuests().stream().filter(GuestFencing::isPossible).map(GuestFencing::node)
-                .collect(Collectors.toSet());
+    /// The guest nodes that are fenced are those of the graph. If the graph fences a host that is still online, as with
+    /// `on-fail=fence`, it has no action for the other guest nodes on that host.
+    void checkGuests(CrmGraph graph, String lost) {
+        Set<String> fenced = outcome.fencedGuests().stream().filter(GuestFencing::isPossible)
+                .filter(guest -> guest.node().equals(lost) || guest.host().equals(lost) || !graph.fences(guest.host()))
+                .map(GuestFencing::node).collect(Collectors.toSet());
         Set<String> required = outcome.fencedGuests().stream().map(GuestFencing::node).collect(Collectors.toSet());
         require(graph.fencedGuests().containsAll(fenced) && required.containsAll(graph.fencedGuests()), Invariant.GUEST_FENCING,
                 outcome.fencedGuests() + " instead of " + graph.fencedGuests());
