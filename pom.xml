@@ -10,28 +10,28 @@
   <description>A topology designer for Pacemaker clusters</description>
 
   <properties>
-    <!-- The Windows package is tested with Java 24. -->
-    <maven.compiler.release>24</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- The packages for Windows and macOS need jars that we could not get for JavaFX 27. -->
     <javafx.version>26.0.2</javafx.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <ikonli.version>12.4.0</ikonli.version>
     <elk.version>0.12.1</elk.version>
     <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
-    <fastexcel.version>0.20.2</fastexcel.version>
     <pdfbox.version>3.0.8</pdfbox.version>
-    <junit.version>5.14.4</junit.version>
-    <errorprone.version>2.53.0</errorprone.version>
+    <!-- The project is fixed to JUnit 5. -->
+    <junit.version>5.14.5</junit.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- The disabled checks ask for another style, or report comparisons by identity that are intended. -->
-    <errorprone.checks>-Xep:RemoveUnusedImports:WARN -Xep:WildcardImport:WARN -Xep:BadImport:OFF -Xep:ImmutableEnumChecker:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:StringSplitter:OFF -XepOpt:UnusedMethod:ExemptingMethodAnnotations=org.testfx.framework.junit5.Start</errorprone.checks>
+    <errorprone.checks>-Xep:RemoveUnusedImports:WARN -Xep:WildcardImport:WARN -Xep:BadImport:OFF -Xep:ImmutableEnumChecker:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:StringSplitter:OFF -XepOpt:UnusedMethod:ExemptingMethodAnnotations=org.testfx.framework.junit5.Start</errorprone.checks>
     <!-- JavaFX's own headless platform; for Xvfb: -Dglass="-Dprism.order=sw" -->
     <glass>-Dglass.platform=Headless -Dprism.order=sw</glass>
     <!-- A test that needs a real tool: "optional" skips it if the tool is missing, "required" fails it. -->
     <quorate.tools>optional</quorate.tools>
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
-    <quorate.forks>1</quorate.forks>
+    <quorate.forks>2</quorate.forks>
     <!-- Tests run much code briefly. With less inlining and speculation, the optimising compiler pays for itself sooner. -->
     <jit.options>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:TypeProfileLevel=0 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:ReservedCodeCacheSize=400m</jit.options>
     <!-- only Linux has these huge pages -->
@@ -62,7 +62,7 @@
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <!-- ELK names the EMF of 2016; these belong to emf.common below. Only Eclipse itself needs OSGi. -->
       <dependency>
-        <groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.ecore</artifactId><version>2.43.0</version>
+        <groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.ecore</artifactId><version>2.44.0</version>
         <exclusions><exclusion><groupId>org.eclipse.platform</groupId><artifactId>org.eclipse.osgi</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.ecore.xmi</artifactId><version>2.41.0</version></dependency>
@@ -71,10 +71,10 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version></dependency>
-    <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId><version>11.2.4</version></dependency>
-    <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>2.1.0</version></dependency>
+    <dependency><groupId>org.controlsfx</groupId><artifactId>controlsfx</artifactId><version>11.2.7</version></dependency>
+    <dependency><groupId>io.github.mkpaz</groupId><artifactId>atlantafx-base</artifactId><version>3.0.0</version></dependency>
     <dependency><groupId>org.kordamp.ikonli</groupId><artifactId>ikonli-javafx</artifactId><version>${ikonli.version}</version></dependency>
     <dependency><groupId>org.kordamp.ikonli</groupId><artifactId>ikonli-materialdesign2-pack</artifactId><version>${ikonli.version}</version></dependency>
     <dependency><groupId>org.fxmisc.richtext</groupId><artifactId>richtextfx</artifactId><version>0.11.7</version></dependency>
@@ -86,30 +86,30 @@
       <!-- for one measure of centrality -->
       <exclusions><exclusion><groupId>org.apfloat</groupId><artifactId>apfloat</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.7</version></dependency>
-    <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><version>4.0.5</version></dependency>
-    <dependency><groupId>org.glassfish.jaxb</groupId><artifactId>jaxb-runtime</artifactId><version>4.0.9</version><scope>runtime</scope></dependency>
+    <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><version>4.0.6</version></dependency>
+    <dependency><groupId>org.glassfish.jaxb</groupId><artifactId>jaxb-runtime</artifactId><version>4.0.10</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>1.14.1</version></dependency>
-    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>${fastexcel.version}</version></dependency>
-    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>${fastexcel.version}</version></dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId><version>0.20.4</version></dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><version>0.20.2</version></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
     <!-- commons-compress reads xz with it -->
-    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>1.12</version><scope>runtime</scope></dependency>
+    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>1.13</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.github.openhtmltopdf</groupId><artifactId>openhtmltopdf-core</artifactId><version>${openhtmltopdf.version}</version></dependency>
     <dependency><groupId>io.github.openhtmltopdf</groupId><artifactId>openhtmltopdf-pdfbox</artifactId><version>${openhtmltopdf.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox-io</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>fontbox</artifactId><version>${pdfbox.version}</version></dependency>
-    <dependency><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId><version>3.0.1</version></dependency>
+    <dependency><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId><version>3.0.5</version></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
     <dependency><groupId>org.eclipse.elk</groupId><artifactId>org.eclipse.elk.core</artifactId><version>${elk.version}</version></dependency>
     <dependency><groupId>org.eclipse.elk</groupId><artifactId>org.eclipse.elk.graph</artifactId><version>${elk.version}</version></dependency>
     <dependency><groupId>org.eclipse.elk</groupId><artifactId>org.eclipse.elk.alg.layered</artifactId><version>${elk.version}</version></dependency>
-    <dependency><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.common</artifactId><version>2.46.0</version></dependency>
+    <dependency><groupId>org.eclipse.emf</groupId><artifactId>org.eclipse.emf.common</artifactId><version>2.47.0</version></dependency>
     <!-- the layered layouter needs it at run time and does not say so -->
     <dependency><groupId>org.eclipse.xtext</groupId><artifactId>org.eclipse.xtext.xbase.lib</artifactId><version>2.45.0</version><scope>runtime</scope></dependency>
 
@@ -118,12 +118,13 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><version>4.0.18</version><scope>test</scope></dependency>
     <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><version>4.0.18</version><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.1</version><scope>test</scope></dependency>
+    <!-- From 1.10, jqwik restricts who may use it, and prints this into every test log. -->
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version><scope>test</scope></dependency>
-    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-assertj3</artifactId><version>2.11.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-core</artifactId><version>2.11.0</version><scope>test</scope></dependency>
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version><scope>test</scope></dependency>
+    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-assertj3</artifactId><version>2.14.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-core</artifactId><version>2.14.1</version><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -141,12 +142,17 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
           <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>${maven.compiler.release}</version></requireJavaVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -154,7 +160,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>old-files</id>
@@ -175,7 +181,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration><lineEndings>UNIX</lineEndings></configuration>
         <executions>
           <execution>
@@ -223,7 +229,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <compilerArgs>
@@ -288,7 +294,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.options}</argLine>
           <forkCount>${quorate.forks}</forkCount>
@@ -319,7 +325,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.5.1</version>
         <configuration>
           <archive><manifest><mainClass>org.quorate.Quorate</mainClass><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
         </configuration>
@@ -327,7 +333,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <configuration>
           <failOnWarning>true</failOnWarning>
           <ignoreNonCompile>true</ignoreNonCompile>
@@ -395,11 +401,39 @@
       <id>edit</id>
       <properties><maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation></properties>
     </profile>
-    <!-- With several forks, Surefire loads the test classes into Maven's own JVM. -->
+    <!-- JavaFX for another system, such as -Dquorate.platform=win. With JavaFX's own javafx.platform, Maven 3.10 omits its jars. -->
     <profile>
-      <id>two-forks</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <properties><quorate.forks>2</quorate.forks></properties>
+      <id>other-platform</id>
+      <activation><property><name>quorate.platform</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version>
+          <classifier>${quorate.platform}</classifier>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version>
+          <classifier>${quorate.platform}</classifier>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId><version>${javafx.version}</version>
+          <classifier>${quorate.platform}</classifier>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- Tests selected with -Dtest or -Dgroups run whatever their tier, and in one fork: they may share a display or a cluster. -->
     <profile>

@@ -1,5 +1,3 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +20,8 @@ import javax.xml.xpath.XPathNodes;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Writes the list of third-party works with their licence texts. Licence names come from the POMs, standard texts from SPDX's library on
 /// the class path, and notices from the jars. `packaging/third-party` runs it.
@@ -67,7 +67,7 @@ final class ThirdParty {
         }
         JsonNode copyright = data.get("copyrights").get(pom.artifact());
         if (copyright != null) {
-            line("Notice", copyright.asText());
+            line("Notice", copyright.asString());
         }
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : zip.stream().filter(each -> NOTICE.matcher(each.getName()).matches()).toList()) {
@@ -77,12 +77,12 @@ final class ThirdParty {
     }
 
     private void addOther(JsonNode other) throws IOException {
-        works.append("\n").append(other.get("work").asText()).append("\n");
+        works.append("\n").append(other.get("work").asString()).append("\n");
         if (other.has("file")) {
-            Path file = Path.of(other.get("file").asText());
+            Path file = Path.of(other.get("file").asString());
             addText(file.getFileName().toString(), Files.readString(file));
         } else {
-            addLicence(other.get("licence").asText());
+            addLicence(other.get("licence").asString());
         }
     }
 
@@ -93,12 +93,12 @@ final class ThirdParty {
         }
         line("Licence", name);
         for (JsonNode id : ids) {
-            try (InputStream in = ClassLoader.getSystemResourceAsStream("resources/stdlicenses/" + id.asText() + ".json")) {
+            try (InputStream in = ClassLoader.getSystemResourceAsStream("resources/stdlicenses/" + id.asString() + ".json")) {
                 if (in == null) {
                     throw new IOException(id + " in packaging/licences.yaml is not an SPDX id.");
                 }
                 JsonNode spdx = JSON.readTree(in);
-                addText(id.asText(), spdx.required(spdx.has("licenseExceptionText") ? "licenseExceptionText" : "licenseText").asText());
+                addText(id.asString(), spdx.required(spdx.has("licenseExceptionText") ? "licenseExceptionText" : "licenseText").asString());
             }
         }
     }

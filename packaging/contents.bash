@@ -47,7 +47,8 @@ copy_contents() {
     if [[ $# -eq 1 ]]; then
         cp target/lib/*.jar "$1/lib/"
     else
-        mvn -B -q dependency:copy-dependencies -DincludeScope=runtime "-Djavafx.platform=$2" "-DoutputDirectory=$1/lib"
+        mvn -B -q dependency:copy-dependencies -DincludeScope=runtime "-Dquorate.platform=$2" "-DoutputDirectory=$1/lib"
+        compgen -G "$1/lib/javafx-graphics-*-$2.jar" > /dev/null || fail "Maven did not provide JavaFX for $2."
         sed -i "/^javafx-/s/-linux.*\.jar/-$2.jar/" "$1/doc/third-party.txt"
     fi
 }

@@ -9,12 +9,12 @@ sbom() {
         list_runtime "$jdk"
     fi
     if wants windows; then
-        list_libraries win -Djavafx.platform=win
+        list_libraries win -Dquorate.platform=win
         list_runtime "$windows_jdk"
     fi
     if wants macos; then
-        list_libraries mac -Djavafx.platform=mac
-        list_libraries mac-aarch64 -Djavafx.platform=mac-aarch64
+        list_libraries mac -Dquorate.platform=mac
+        list_libraries mac-aarch64 -Dquorate.platform=mac-aarch64
     fi
     jq --slurp --slurpfile runtimes "$work/runtimes.json" --from-file packaging/sbom.jq "$work"/sbom/*.json > "$out/quorate-$version.cdx.json"
 }

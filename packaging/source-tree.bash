@@ -73,13 +73,11 @@ follow_build() {
 
 build() {
     say "building Quorate, because there is no build of these sources."
-    # Maven runs on the Java that it finds itself, if there is any
-    java -version > /dev/null 2>&1 || export JAVA_HOME=$jdk
-    # Maven's own libraries cause warnings on Java 24 and later.
+    # Maven's own libraries cause warnings without these options.
     local quiet='-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'
     local errors
     if ! errors=$(set -o pipefail; cd "$root" &&
-        MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" mvn -B -Dmaven.test.skip=true package < /dev/null 2>&1 | follow_build); then
+        JAVA_HOME=$jdk MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" mvn -B -Dmaven.test.skip=true package < /dev/null 2>&1 | follow_build); then
         printf '%s\n' "$errors" >&2
         fail "the build failed; Maven's messages are above."
     fi

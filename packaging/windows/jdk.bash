@@ -2,8 +2,6 @@
 # shellcheck shell=bash disable=SC2154
 
 long_term_jdk=25
-# For --unmaintained-java, where conda-forge's mirror lacks the long-term release for Windows.
-unmaintained_jdk=24.0.2
 
 # download_jdk VERSION PLATFORM FOLDER
 download_jdk() {
@@ -15,14 +13,9 @@ download_jdk() {
 }
 
 download_jdks() {
-    local wanted=$long_term_jdk other="Use --windows-jdk FOLDER with a Windows JDK $long_term_jdk."
-    if [[ -n $unmaintained_java ]]; then
-        wanted=$unmaintained_jdk
-    else
-        other+=" For a test, --unmaintained-java uses JDK $unmaintained_jdk, which gets no security updates."
-    fi
+    local wanted=$long_term_jdk
     { download_jdk "$wanted" win-64 "$PWD/target/jdks/windows" && download_jdk "$wanted" linux-64 "$PWD/target/jdks/linux"; } ||
-        fail "JDK $wanted could not be downloaded from conda-forge. $other"
+        fail "JDK $wanted could not be downloaded from conda-forge. Use --windows-jdk FOLDER with a Windows JDK $wanted."
     windows_jdk=$PWD/target/jdks/windows/Library/lib/jvm
     : "${jlink_jdk:=$PWD/target/jdks/linux/lib/jvm}"
 }

@@ -161,7 +161,7 @@ class ArchitectureTest {
             entry("org.reactfx", List.of("app.mode.compare", "app.panel.preview")),
             entry("picocli", List.of("cli", "cli.output")),
             entry("jakarta.xml.bind", List.of("cib")),
-            entry("com.fasterxml.jackson", List.of("agents", "cli", "cli.output", "designfile", "importing.pcs")),
+            entry("tools.jackson", List.of("agents", "cli", "cli.output", "designfile", "importing.pcs")),
             entry("org.yaml.snakeyaml", List.of("designfile.yaml", "importing.ansible")),
             entry("org.jgrapht", List.of("analysis", "layout.services", "rules.resources", "simulate.goal.search", "simulate.schedule")),
             entry("org.eclipse.elk", List.of("layout", "layout.services")),

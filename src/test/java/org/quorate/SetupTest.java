@@ -34,17 +34,20 @@ class SetupTest {
         }
         script("bin/id", "echo 1000");
         script("bin/grep", "exit 1");
-        script("bin/sudo", "\"$@\"");
+        script("bin/sudo", "if [[ $1 == ln ]]; then cp ~/maven/mvn ~/bin; else \"$@\"; fi");
         script("bin/ldconfig", "");
         script("offer/bin/ldconfig", "echo libgtk-3.so.0 libXtst.so.6");
-        script("offer/bin/mvn", "");
+        script("maven/mvn", "echo Apache Maven 3.10.3");
+        script("bin/curl", "");
+        script("bin/sha512sum", "read -r");
+        script("bin/tar", "");
         script("offer/jdks/25/bin/javac", "");
         Files.writeString(home.resolve("offer/jdks/25/release"), "JAVA_VERSION=\"25.0.1\"\n");
         script("bin/apt-cache", "echo offered");
     }
 
     @ParameterizedTest
-    @CsvSource({"apt-get, openjdk-25-jdk maven", "dnf, java-25-openjdk-devel maven", "zypper, java-25-openjdk-devel maven",
+    @CsvSource({"apt-get, openjdk-25-jdk tar", "dnf, java-25-openjdk-devel tar", "zypper, java-25-openjdk-devel tar",
             "brew, openjdk maven"})
     void runsTheShownCommandOnlyAfterAYes(String manager, String packages) throws Exception {
         manager(manager);
@@ -63,10 +66,10 @@ class SetupTest {
     void theLauncherAsksForGtkOnlyForTheWindow() throws Exception {
         manager("apt-get");
 
-        assertThat(run("", "./quorate").err()).contains("openjdk-25-jdk maven libgtk-3-0");
+        assertThat(run("", "./quorate").err()).contains("openjdk-25-jdk tar libgtk-3-0");
         Outcome command = run("", "./quorate", "--version");
         assertThat(command.code()).isEqualTo(2);
-        assertThat(command.err()).contains("openjdk-25-jdk maven\n");
+        assertThat(command.err()).contains("openjdk-25-jdk tar\n");
     }
 
     @Test
@@ -79,6 +82,19 @@ class SetupTest {
         assertThat(run("yes", "packaging/setup", "jdk").code()).isZero();
         assertThat(home.resolve(".jdks/conda-25/release")).exists();
         assertThat(home.resolve("installed")).doesNotExist();
+    }
+
+    @Test
+    void replacesAnOldMavenOnlyWithAnIntactDownload() throws Exception {
+        manager("apt-get");
+        script("bin/mvn", "echo Apache Maven 3.9.16");
+        script("bin/sha512sum", "exit 1");
+        assertThat(run("yes", "packaging/setup", "maven").code()).isEqualTo(2);
+        assertThat(home.resolve("bin/mvn")).content().contains("3.9.16");
+
+        script("bin/sha512sum", "read -r");
+        assertThat(run("yes", "packaging/setup", "maven").code()).isZero();
+        assertThat(home.resolve("bin/mvn")).content().contains("3.10.3");
     }
 
     @Test
@@ -136,7 +152,8 @@ class SetupTest {
     }
 
     private void manager(String name) throws IOException {
-        script("bin/" + name, "[[ $* != *install* ]] || { echo \"$*\" >> ~/installed; cp -R ~/offer/* ~; }");
+        script("bin/" + name, "[[ $* != *install* ]] || { echo \"$*\" >> ~/installed; cp -R ~/offer/* ~; }\n"
+                + "[[ $* != *maven* ]] || cp ~/maven/mvn ~/bin");
     }
 
     private void script(String name, String text) throws IOException {

@@ -50,22 +50,22 @@ class WindowsJdkTest {
     }
 
     @Test
-    void downloadsJava24OnlyIfAsked() throws Exception {
-        Outcome refused = select("offered=24.0.2");
+    void refusesJava24EvenIfAsked() throws Exception {
+        Outcome refused = select("offered=24.0.2 unmaintained_java=yes");
 
         assertThat(refused.code()).isEqualTo(2);
-        assertThat(refused.output()).contains("--windows-jdk", "--unmaintained-java");
-        assertThat(select("offered=24.0.2 unmaintained_java=yes").output()).containsPattern("selected 24; notice: .*security updates");
+        assertThat(refused.output()).contains("--windows-jdk");
+        assertThat(select("own 24.0.2; unmaintained_java=yes").output()).contains("expected at least 25");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"24.0.2", "26"})
+    @ValueSource(strings = {"26", "27.0.1"})
     void refusesAnOwnJdkWithoutLongTermSupport(String version) throws Exception {
         Outcome refused = select("own " + version);
 
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.output()).contains("security updates", "--unmaintained-java");
-        assertThat(select("own " + version + "; unmaintained_java=yes").code()).isZero();
+        assertThat(select("own " + version + "; unmaintained_java=yes").output()).containsPattern("selected .*security updates");
     }
 
     private Outcome select(String settings) throws IOException, InterruptedException {

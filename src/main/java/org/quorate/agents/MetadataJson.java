@@ -1,8 +1,5 @@
 package org.quorate.agents;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Reads the metadata that come with the program.
 final class MetadataJson {
@@ -29,7 +30,7 @@ final class MetadataJson {
             if (in == null) {
                 return Optional.empty();
             }
-            try (JsonParser parser = JSON.createParser(in)) {
+            try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
                 parser.nextToken();
                 return Optional.of(value(parser));
             }
@@ -39,11 +40,11 @@ final class MetadataJson {
     }
 
     /// Reads the value that begins at the current token.
-    private static Object value(JsonParser parser) throws IOException {
+    private static Object value(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 Map<Object, Object> map = new LinkedHashMap<>();
-                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                     parser.nextToken();
                     map.put(name, value(parser));
                 }
@@ -56,7 +57,7 @@ final class MetadataJson {
                 }
                 yield list;
             }
-            default -> parser.getText();
+            default -> parser.getString();
         };
     }
 

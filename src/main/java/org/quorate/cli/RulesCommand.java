@@ -40,12 +40,12 @@ final class RulesCommand implements Callable<Integer> {
                 json.writeStartArray();
                 for (RulePage page : rules.pages()) {
                     json.writeStartObject();
-                    json.writeStringField("id", page.id());
-                    json.writeStringField("title", page.title());
-                    json.writeStringField("severity", page.severity().word());
-                    json.writeStringField("harm", page.harm().map(Harm::word).orElse(null));
-                    json.writeStringField("summary", page.summary());
-                    json.writeStringField("source", page.source());
+                    json.writeStringProperty("id", page.id());
+                    json.writeStringProperty("title", page.title());
+                    json.writeStringProperty("severity", page.severity().word());
+                    json.writeStringProperty("harm", page.harm().map(Harm::word).orElse(null));
+                    json.writeStringProperty("summary", page.summary());
+                    json.writeStringProperty("source", page.source());
                     json.writeEndObject();
                 }
                 json.writeEndArray();

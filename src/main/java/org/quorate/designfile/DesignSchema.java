@@ -1,13 +1,12 @@
 package org.quorate.designfile;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.quorate.designfile.form.Definitions;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectMapper;
 
 /// The JSON Schema of design files, made from the forms that read and write them. It is published as the resource
 /// [#RESOURCE], so that editors complete and check designs.
@@ -28,10 +27,6 @@ public final class DesignSchema {
         root.putAll(DocumentForms.DOCUMENT.schema(definitions).keywords());
         root.put("$defs", new TreeMap<>(definitions.all()));
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
-        try {
-            return new ObjectMapper().writer(printer).writeValueAsString(root) + "\n";
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return new ObjectMapper().writer().with(printer).writeValueAsString(root) + "\n";
     }
 }

@@ -7,7 +7,7 @@ import org.quorate.rules.Rule;
 
 /// What a team asks of its designs.
 ///
-/// @param severities rule id to `error`, `warning`, `info` or `off`
+/// @param severities rule id to the name of a severity, or to `off`
 /// @param rules      its own rules
 /// @param agents     its own agents, with their statements in the format of the agent catalogue
 /// @param warnings   the slips in its file

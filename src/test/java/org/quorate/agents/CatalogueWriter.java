@@ -1,7 +1,5 @@
 package org.quorate.agents;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.AgentName;
+import tools.jackson.databind.ObjectMapper;
 
 /// Writes the files of `src/main/resources/agents` from the resource agents of this machine: those that are named, or all that come
 /// with the program. Facts are the agent's, texts and versions stay; a new agent is written without texts, which are then added by
@@ -46,7 +45,6 @@ public final class CatalogueWriter {
                 texts.putIfAbsent(name.toString(), "");
             }
         }
-        JSON.enable(SerializationFeature.INDENT_OUTPUT);
         Files.writeString(FOLDER.resolve("index.json"), texts.entrySet().stream()
                 .map(entry -> "  " + quoted(entry.getKey()) + ": " + quoted(entry.getValue()))
                 .collect(Collectors.joining(",\n", "{\n", "\n}\n")));
@@ -167,10 +165,6 @@ public final class CatalogueWriter {
     }
 
     private static String quoted(String text) {
-        try {
-            return JSON.writeValueAsString(text);
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return JSON.writeValueAsString(text);
     }
 }

@@ -1,10 +1,5 @@
 package org.quorate.app;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +13,9 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Lists every key of the design schema, as `Definition.key`, and records which of them appear, change and disappear in written designs.
 final class KeyCoverage {
@@ -38,11 +36,11 @@ final class KeyCoverage {
         }
 
         boolean requires(String name) {
-            return schema.path("required").valueStream().anyMatch(each -> each.asText().equals(name));
+            return schema.path("required").valueStream().anyMatch(each -> each.asString().equals(name));
         }
     }
 
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+    private static final ObjectMapper YAML = new YAMLMapper();
 
     private final JsonNode root;
     private final Map<String, Set<Change>> unseen = new TreeMap<>();
@@ -79,7 +77,7 @@ final class KeyCoverage {
         if (!(schema.has("oneOf") && schema.has("allOf"))) {
             schema.path("properties").properties().forEach(property -> {
                 JsonNode value = property.getValue();
-                boolean twoStates = value.path("type").asText().equals("boolean") || value.has("const");
+                boolean twoStates = value.path("type").asString("").equals("boolean") || value.has("const");
                 unseen.put(part.key(property.getKey()),
                         twoStates ? EnumSet.of(Change.CREATED, Change.REMOVED) : EnumSet.allOf(Change.class));
                 list(part.within(value));
@@ -176,7 +174,7 @@ final class KeyCoverage {
     private Part resolve(Part part, JsonNode value) {
         JsonNode schema = part.schema();
         if (schema.has("$ref")) {
-            String name = schema.get("$ref").asText().replace("#/$defs/", "");
+            String name = schema.get("$ref").asString().replace("#/$defs/", "");
             return resolve(new Part(name, root.get("$defs").get(name)), value);
         }
         if (schema.has("if")) {
@@ -189,9 +187,9 @@ final class KeyCoverage {
     }
 
     private static boolean fits(JsonNode schema, JsonNode value) {
-        String type = schema.path("type").asText();
+        String type = schema.path("type").asString("");
         return type.equals("object") == value.isObject() && type.equals("array") == value.isArray()
-                && schema.path("required").valueStream().allMatch(key -> value.has(key.asText()));
+                && schema.path("required").valueStream().allMatch(key -> value.has(key.asString()));
     }
 
     private static JsonNode written(Design design, List<ElementId> omitted) {
@@ -200,10 +198,6 @@ final class KeyCoverage {
     }
 
     private static JsonNode read(ObjectMapper mapper, String text) {
-        try {
-            return mapper.readTree(text);
-        } catch (JsonProcessingException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return mapper.readTree(text);
     }
 }

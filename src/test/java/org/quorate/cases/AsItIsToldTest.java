@@ -42,8 +42,8 @@ class AsItIsToldTest {
     void aNodeInAnotherPartitionIsNotGone() {
         String cluster = THREE + "pcs property set stonith-enabled=false\npcs resource create r ocf:pacemaker:Dummy\n";
 
-        assertThat(simulate(cluster, "--do split:a/b+c").json().findValuesAsText("why")).contains("a is unreachable");
-        assertThat(simulate(cluster, "--fail a").json().findValuesAsText("why")).contains("a is down");
+        assertThat(simulate(cluster, "--do split:a/b+c").json().findValuesAsString("why")).contains("a is unreachable");
+        assertThat(simulate(cluster, "--fail a").json().findValuesAsString("why")).contains("a is down");
     }
 
     @Test

@@ -58,7 +58,7 @@ class BeyondTheDesignTest {
                 """;
         assertThat(JsonAnswers.items(JsonAnswers.typing(cluster, "sweep", "-").path("pinged")))
                 .extracting(each -> each.path("address")
-                        .asText(), each -> JsonAnswers.texts(each.path("by")), each -> JsonAnswers.texts(each.path("lost")))
+                        .asString(), each -> JsonAnswers.texts(each.path("by")), each -> JsonAnswers.texts(each.path("lost")))
                 .containsExactly(tuple("192.0.2.1", List.of("gw"), List.of("web")), tuple("192.0.2.2", List.of("gw"), List.of("web")));
     }
 

@@ -2,8 +2,6 @@ package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.Answer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Checks a public report of fence devices that stayed stopped after failed starts.
 class FenceDeviceRetryTest {
@@ -26,14 +26,14 @@ class FenceDeviceRetryTest {
         Answer answer = Answer.to("check", "--format", "json", "--assume", "rest=none", file.toString());
         assertThat(answer.code()).as(answer.err()).isLessThan(2);
         return new ObjectMapper().readTree(answer.out()).findValue("findings").findParents("rule").stream()
-                .filter(finding -> finding.get("rule").asText().equals("OPS-04")).toList();
+                .filter(finding -> finding.get("rule").asString().equals("OPS-04")).toList();
     }
 
     @Test
     void oneInfoFindingNamesAllDevices() throws IOException {
         assertThat(found(REPORT)).singleElement().satisfies(finding -> {
-            assertThat(finding.get("severity").asText()).isEqualTo("info");
-            assertThat(finding.get("objects")).extracting(JsonNode::asText).containsExactly("off-ash", "off-birch", "off-cedar");
+            assertThat(finding.get("severity").asString()).isEqualTo("info");
+            assertThat(finding.get("objects")).extracting(JsonNode::asString).containsExactly("off-ash", "off-birch", "off-cedar");
         });
     }
 

@@ -80,8 +80,8 @@ class FilesTest {
         CheckAnswer answer = CheckAnswer.to("folder-two-cibs");
 
         assertThat(answer.rules()).doesNotContain("NOD-14");
-        assertThat(answer.json().path("unjudged")).filteredOn(rule -> rule.path("rule").asText().equals("NOD-10"))
-                .singleElement().satisfies(rule -> assertThat(rule.path("design").asText()).doesNotContain("shop.xml"));
+        assertThat(answer.json().path("unjudged")).filteredOn(rule -> rule.path("rule").asString().equals("NOD-10"))
+                .singleElement().satisfies(rule -> assertThat(rule.path("design").asString()).doesNotContain("shop.xml"));
     }
 
     @Test

@@ -71,7 +71,7 @@ class ListingsTest {
         assertThat(answer.resources("migrated")).containsExactly("first a>b node-gone");
         assertThat(answer.resources("moved")).containsExactly("fs a>b node-gone", "vm a>b needed-starts-anew");
         assertThat(Stream.of("stop", "machines", "services").flatMap(kind -> answer.steps(kind).stream()))
-                .extracting(step -> step.path("begin").asDouble(), step -> Stated.in(step.path("text").asText(), resources).getFirst())
+                .extracting(step -> step.path("begin").asDouble(), step -> Stated.in(step.path("text").asString(), resources).getFirst())
                 .containsExactly(tuple(0.5, "vm"), tuple(2.5, "fs"), tuple(4.5, "first"), tuple(14.5, "fs"), tuple(16.5, "vm"));
     }
 
@@ -114,7 +114,7 @@ class ListingsTest {
     @Test
     void aRemedyNamesAllThatItChanges() {
         Stated.assertIn(CheckAnswer.to("address-in-guest.yaml").only("REM-28").json().path("fix")
-                .asText(), "allow-migrate=true", "vm1", "vm2");
+                .asString(), "allow-migrate=true", "vm1", "vm2");
     }
 
     @Test

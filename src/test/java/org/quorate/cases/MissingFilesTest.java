@@ -3,7 +3,6 @@ package org.quorate.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +15,7 @@ import org.quorate.cli.SimulateAnswer;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import tools.jackson.databind.JsonNode;
 
 /// A CIB alone, a corosync.conf alone: what the other file would say is neither true nor false.
 class MissingFilesTest {

@@ -112,7 +112,7 @@ class PartOfAClusterTest {
                 <resources><primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/></resources>
                 """);
 
-        assertThat(answer.json().path("ifNothingElse").findValuesAsText("severity")).contains("error");
+        assertThat(answer.json().path("ifNothingElse").findValuesAsString("severity")).contains("error");
         assertThat(answer.code()).isZero();
     }
 

@@ -103,7 +103,7 @@ class PlacementTest {
         SimulateAnswer alone = SimulateAnswer.to("vm-migrates.xml", "--do", "standby:n1");
         assertThat(alone.resources("migrated")).containsExactly("vm1 n1>n2 node-gone");
         assertThat(alone.steps("machines")).hasSize(1);
-        assertThat(alone.steps("stop")).noneMatch(step -> step.path("text").asText().contains("vm1"));
+        assertThat(alone.steps("stop")).noneMatch(step -> step.path("text").asString().contains("vm1"));
         SimulateAnswer guests =
                 SimulateAnswer.to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--do", "standby:node1");
         assertThat(guests.resources("migrated")).containsExactly("remote1 node1>node2 node-gone", "vm-guest2 node1>node2 node-gone");

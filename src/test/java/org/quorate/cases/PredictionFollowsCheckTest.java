@@ -130,7 +130,7 @@ class PredictionFollowsCheckTest {
                 cluster: {name: shop, nodes: [{node: n1}]}
                 """;
 
-        assertThat(CheckAnswer.typing(design).json().path("findings").findValuesAsText("message"))
+        assertThat(CheckAnswer.typing(design).json().path("findings").findValuesAsString("message"))
                 .filteredOn(message -> message.contains("198.51.100.1")).singleElement()
                 .satisfies(message -> Stated.assertIn(message, "n1", "ring0"));
     }
@@ -172,7 +172,7 @@ class PredictionFollowsCheckTest {
         assertThat(lost.resources("lost")).containsExactly("a n1>- circle", "b n1>- circle");
         assertThat(List.of(resting, lost)).extracting(SimulateAnswer::json).allSatisfy(json -> {
             assertThat(json.path("resources")).hasSize(2);
-            assertThat(json.path("engine").asText()).matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+");
+            assertThat(json.path("engine").asString()).matches(engine.equals("builtin") ? "builtin .estimate." : "crm_simulate \\S+");
             assertThat(json.path("loopsEstimated").asBoolean()).isEqualTo(engine.equals("crm_simulate"));
         });
     }

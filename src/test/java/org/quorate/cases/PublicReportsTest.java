@@ -2,9 +2,6 @@ package org.quorate.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,13 +9,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Checks small inputs that were rebuilt from public problem reports.
 class PublicReportsTest {
 
     private static final String FOLDER = "src/test/resources/cases/reports/";
 
-    private static JsonNode json(String command, String file, String... more) throws JsonProcessingException {
+    private static JsonNode json(String command, String file, String... more) {
         Stream<String> files = file.endsWith(".yaml") || file.endsWith(".sh") ? Stream.of(file) : Stream.of(file, "corosync.conf");
         Stream<String> rest = file.endsWith(".sh") ? Stream.of("--assume", "rest=none") : Stream.empty();
         return new ObjectMapper().readTree(Answer.to(Stream
@@ -27,7 +26,7 @@ class PublicReportsTest {
     }
 
     private static List<String> rules(JsonNode result, String list) {
-        return result.findValues(list).stream().flatMap(each -> each.findValuesAsText("rule").stream()).toList();
+        return result.findValues(list).stream().flatMap(each -> each.findValuesAsString("rule").stream()).toList();
     }
 
     @ParameterizedTest
@@ -37,23 +36,23 @@ class PublicReportsTest {
             "bundle-attributes-in-container.xml, RES-66, 1", "address-before-promotion.xml, RES-52, 1",
             "cloud-nodes-with-domain.sh, FEN-57, 1", "follower-probed-on-remotes.xml, RES-19, 1",
             "colocation-against-order.xml, RES-64, 1"})
-    void theCauseIsFound(String file, String rule, int count) throws JsonProcessingException {
+    void theCauseIsFound(String file, String rule, int count) {
         assertThat(rules(json("check", file), "findings")).filteredOn(rule::equals).hasSize(count);
     }
 
     @Test
-    void onlyWhatIsNotKnownIsSkipped() throws JsonProcessingException {
+    void onlyWhatIsNotKnownIsSkipped() {
         assertThat(rules(json("check", "vm-definition-on-unwatched-mount.sh"), "unjudged")).contains("RES-38");
         assertThat(rules(json("check", "cloud-nodes-with-domain.sh"), "unjudged")).contains("FEN-03");
         assertThat(rules(json("check", "map-asked-for-though-given.xml"), "unjudged")).isNotEmpty().doesNotContain("FEN-57");
     }
 
     @Test
-    void aSweepCanTryTheReturnOfEachNode() throws JsonProcessingException {
+    void aSweepCanTryTheReturnOfEachNode() {
         JsonNode returns = json("sweep", "fence-agent-needs-moving-address.xml", "--returns").get("returns");
         assertThat(returns).hasSize(7).anySatisfy(each -> {
-            assertThat(each.get("node").asText()).isEqualTo("worker2");
-            assertThat(each.get("interrupted")).extracting(JsonNode::asText).contains("api0");
+            assertThat(each.get("node").asString()).isEqualTo("worker2");
+            assertThat(each.get("interrupted")).extracting(JsonNode::asString).contains("api0");
         });
     }
 

@@ -25,6 +25,6 @@ class RaceTest {
         SimulateAnswer answer = SimulateAnswer.to(input, "n2.conf", "--do", "split:node1/node2");
 
         assertThat(answer.states("warnings", survivor).warnings()).containsExactly("one-fences-first");
-        assertThat(answer.json().path("fenced").findValuesAsText("by")).containsExactly(survivor);
+        assertThat(answer.json().path("fenced").findValuesAsString("by")).containsExactly(survivor);
     }
 }

@@ -192,7 +192,7 @@ class RemediesTest {
                 </status></cib>
                 """.formatted(running.replace("X", "a") + running.replace("X", "b")));
 
-        assertThat(JsonAnswers.to("simulate", cluster.toString(), "--now", "--rolling").findValuesAsText("turn")).containsOnly("blocked");
+        assertThat(JsonAnswers.to("simulate", cluster.toString(), "--now", "--rolling").findValuesAsString("turn")).containsOnly("blocked");
     }
 
     @Test

@@ -3,7 +3,6 @@ package org.quorate.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.Answer;
 import org.quorate.cli.JsonAnswers;
+import tools.jackson.databind.JsonNode;
 
 /// From a cluster's files to what is handed over, with a remedy that renames the resource of a guest.
 class ReviewTest {
@@ -42,9 +42,9 @@ class ReviewTest {
     void theMachineStaysAndWhatRunsInItIsRestarted() {
         JsonNode diff = JsonAnswers.to("diff", FOLDER, design);
 
-        assertThat(diff.path("resources")).extracting(move -> move.path("resource").asText(), move -> move.path("action").asText())
+        assertThat(diff.path("resources")).extracting(move -> move.path("resource").asString(), move -> move.path("action").asString())
                 .contains(tuple("postgres", "restart"));
-        assertThat(diff.path("changes").findValuesAsText("id")).contains("resource.db").doesNotContain("db");
+        assertThat(diff.path("changes").findValuesAsString("id")).contains("resource.db").doesNotContain("db");
     }
 
     @Test

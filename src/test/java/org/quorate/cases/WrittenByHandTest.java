@@ -24,7 +24,7 @@ class WrittenByHandTest {
         assertThat(answer.errors()).contains("RES-40 drbd-clone", "RES-40 g", "OPS-09 l");
         assertThat(answer.places("RES-40")).containsExactly("text-dangling-names.yaml:11:31", "text-dangling-names.yaml:13:32");
         assertThat(answer.places("OPS-09")).containsExactly("text-dangling-names.yaml:15:51");
-        Stated.assertIn(answer.of("RES-40").getFirst().states("drdb").json().path("fix").asText(), "drbd");
+        Stated.assertIn(answer.of("RES-40").getFirst().states("drdb").json().path("fix").asString(), "drbd");
         answer.of("RES-40").getLast().states("pgg");
         answer.only("OPS-09").states("score", "INFINTY", "INFINITY");
     }

@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.quorate.advice.Advise;
 import org.quorate.advice.Plan;
 import org.quorate.advice.PlanStep;
 import org.quorate.advice.Proposal;
+import tools.jackson.databind.JsonNode;
 
 class AdviceQuestionsTest {
 

@@ -1,7 +1,5 @@
 package org.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.cli.output.Display;
 import org.quorate.cli.output.Streams;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// What the command answers about the small inputs in `src/test/resources/cases`, which are named by their file names alone.
 public record Answer(int code, String out, String err) {
@@ -35,17 +35,17 @@ public record Answer(int code, String out, String err) {
     /// Returns the findings of a rule in the output of `check --format json`.
     public List<JsonNode> findings(String rule) throws IOException {
         return new ObjectMapper().readTree(out).get("findings").valueStream()
-                .filter(each -> each.get("rule").asText().equals(rule)).toList();
+                .filter(each -> each.get("rule").asString().equals(rule)).toList();
     }
 
     /// Returns the names of the objects of those findings.
     public List<String> objects(String rule) throws IOException {
-        return findings(rule).stream().flatMap(each -> each.get("objects").valueStream()).map(JsonNode::asText).toList();
+        return findings(rule).stream().flatMap(each -> each.get("objects").valueStream()).map(JsonNode::asString).toList();
     }
 
     /// Returns a field of the first of those findings.
     public String field(String rule, String name) throws IOException {
-        return findings(rule).getFirst().get(name).asText();
+        return findings(rule).getFirst().get(name).asString();
     }
 
     public static Answer to(String... arguments) {

@@ -1,6 +1,5 @@
 package org.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
+import tools.jackson.databind.JsonNode;
 
 /// Collects the parts of an answer that a script can rely on, as lines of `calls.txt`. Sentences and predicted values are omitted.
 final class AnswerPromises {
@@ -148,7 +148,7 @@ final class AnswerPromises {
         } else if (value.isObject()) {
             value.forEachEntry((key, part) -> addImportedValues(path + "." + key, part));
         } else if (IMPORTED.matcher(path).matches()) {
-            lines.add("value " + path + " = " + value.asText());
+            lines.add("value " + path + " = " + value.asString());
         }
     }
 }

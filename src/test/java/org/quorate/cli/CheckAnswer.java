@@ -2,11 +2,11 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.Stated;
 import org.quorate.finding.Severity;
+import tools.jackson.databind.JsonNode;
 
 /// Reads the JSON of `check`, so that a test depends neither on the wording nor on the terminal layout.
 public record CheckAnswer(int code, JsonNode json, String err) {
@@ -15,11 +15,11 @@ public record CheckAnswer(int code, JsonNode json, String err) {
     public record Reported(JsonNode json) {
 
         public String rule() {
-            return json.path("rule").asText();
+            return json.path("rule").asString();
         }
 
         public String severity() {
-            return json.path("severity").asText();
+            return json.path("severity").asString();
         }
 
         public List<String> objects() {
@@ -32,7 +32,7 @@ public record CheckAnswer(int code, JsonNode json, String err) {
 
         /// Returns the file's name, the line and, in a design, the column: `shop.yaml:41:7`.
         public String place() {
-            return json.path("file").asText().replaceFirst(".*/", "") + ":" + line()
+            return json.path("file").asString().replaceFirst(".*/", "") + ":" + line()
                     + (json.hasNonNull("column") ? ":" + json.get("column") : "");
         }
 
@@ -47,7 +47,7 @@ public record CheckAnswer(int code, JsonNode json, String err) {
 
         /// Asserts names and numbers in the message.
         public Reported states(String... values) {
-            Stated.assertIn(json.path("message").asText(), values);
+            Stated.assertIn(json.path("message").asString(), values);
             return this;
         }
 

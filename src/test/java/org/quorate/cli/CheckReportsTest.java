@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// What `check` says beside the findings.
 class CheckReportsTest {
@@ -44,24 +44,24 @@ class CheckReportsTest {
                   waivers: [{rule: NOD-10, reason: The name comes in spring.}]
                 """);
 
-        assertThat(report.get("findings")).extracting(each -> each.get("rule").asText()).isNotEmpty().doesNotContain("NOD-10");
+        assertThat(report.get("findings")).extracting(each -> each.get("rule").asString()).isNotEmpty().doesNotContain("NOD-10");
         assertThat(report.get("accepted")).singleElement().satisfies(accepted -> {
-            assertThat(accepted.get("rule").asText()).isEqualTo("NOD-10");
-            assertThat(accepted.get("message").asText()).isEqualTo(message(TWO_NODES, "NOD-10"));
-            assertThat(accepted.get("reason").asText()).isEqualTo("The name comes in spring.");
+            assertThat(accepted.get("rule").asString()).isEqualTo("NOD-10");
+            assertThat(accepted.get("message").asString()).isEqualTo(message(TWO_NODES, "NOD-10"));
+            assertThat(accepted.get("reason").asString()).isEqualTo("The name comes in spring.");
         });
     }
 
     @Test
     void jsonHasTheRulesThatCouldNotJudge() throws IOException {
-        assertThat(json(TWO_NODES).get("unjudged")).extracting(each -> each.get("rule").asText()).contains("DOM-01");
-        assertThat(json(TWO_NODES).get("unjudged")).allMatch(each -> each.get("reason").asText().endsWith("."));
+        assertThat(json(TWO_NODES).get("unjudged")).extracting(each -> each.get("rule").asString()).contains("DOM-01");
+        assertThat(json(TWO_NODES).get("unjudged")).allMatch(each -> each.get("reason").asString().endsWith("."));
     }
 
     @Test
     void jsonSaysWhichHarmFollows() throws IOException {
-        assertThat(json(TWO_NODES).get("findings")).filteredOn(each -> each.get("rule").asText().equals("FEN-02"))
-                .singleElement().satisfies(finding -> assertThat(finding.get("harm").asText()).isEqualTo("recovery-hangs"));
+        assertThat(json(TWO_NODES).get("findings")).filteredOn(each -> each.get("rule").asString().equals("FEN-02"))
+                .singleElement().satisfies(finding -> assertThat(finding.get("harm").asString()).isEqualTo("recovery-hangs"));
     }
 
     @Test
@@ -78,7 +78,7 @@ class CheckReportsTest {
         JsonNode findings = new ObjectMapper().readTree(Answer.to("check", "samples/review-me", "--format", "json").out()).get("findings");
         Map<Integer, List<String>> rules = new TreeMap<>();
         findings.forEach(
-                each -> rules.computeIfAbsent(each.get("correction").asInt(), _ -> new ArrayList<>()).add(each.get("rule").asText()));
+                each -> rules.computeIfAbsent(each.get("correction").asInt(), _ -> new ArrayList<>()).add(each.get("rule").asString()));
 
         assertThat(findings).hasSize(13);
         assertThat(rules).hasSize(10).containsValue(List.of("FEN-21", "FEN-23"));
@@ -92,8 +92,8 @@ class CheckReportsTest {
                 """;
         JsonNode accepted = json(design).get("accepted").get(0);
 
-        assertThat(accepted.get("by").asText()).isEqualTo("A. Miller");
-        assertThat(accepted.get("until").asText()).isEqualTo("9999-03-01");
+        assertThat(accepted.get("by").asString()).isEqualTo("A. Miller");
+        assertThat(accepted.get("until").asString()).isEqualTo("9999-03-01");
         assertThat(Answer.to("check", folder.resolve("design.yaml").toString()).lines("Accepted"))
                 .containsExactly("NOD-10: " + message(TWO_NODES, "NOD-10") + " (The name comes in spring; by A. Miller; until 9999-03-01)");
     }
@@ -105,8 +105,8 @@ class CheckReportsTest {
                   waivers: [{rule: NOD-10, reason: The name comes in spring., until: 2020-03-01}]
                 """).get("findings");
 
-        assertThat(findings).filteredOn(each -> each.get("rule").asText().equals("NOD-10")).singleElement()
-                .satisfies(finding -> assertThat(finding.get("because")).extracting(JsonNode::asText)
+        assertThat(findings).filteredOn(each -> each.get("rule").asString().equals("NOD-10")).singleElement()
+                .satisfies(finding -> assertThat(finding.get("because")).extracting(JsonNode::asString)
                         .anySatisfy(fact -> assertThat(fact).contains("2020-03-01", "The name comes in spring.")));
     }
 

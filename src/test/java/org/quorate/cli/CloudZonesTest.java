@@ -80,7 +80,7 @@ class CloudZonesTest {
 
     @Test
     void computeNodesAreNotTakenForVms() {
-        assertThat(CheckAnswer.to("src/test/resources/workloads/openstack-compute.crm").json().findValuesAsText("rule"))
+        assertThat(CheckAnswer.to("src/test/resources/workloads/openstack-compute.crm").json().findValuesAsString("rule"))
                 .doesNotContain("FEN-57");
     }
 }

@@ -31,7 +31,7 @@ class ColdStartTest {
             throws IOException {
         Path file = Files.writeString(folder.resolve("crm.txt"), Files.readString(CASES.resolve(name + ".crm")).replace(text, replacement));
         SimulateAnswer answer = SimulateAnswer.to(file.toString(), CASES.resolve("corosync.conf").toString());
-        assertThat(answer.json().get("placement").get("front").isTextual()).isEqualTo(starts);
+        assertThat(answer.json().get("placement").get("front").isString()).isEqualTo(starts);
     }
 
     @Test

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
 import org.quorate.cli.output.Streams;
 import org.quorate.lesson.Progress;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// The command's contract: what it prints, and how it ends.
 class CommandsTest {
@@ -119,9 +119,9 @@ class CommandsTest {
     void findingsAsJsonHaveTheDocumentedForm() throws IOException {
         JsonNode report = new ObjectMapper().readTree(run("check", EXAMPLE, "--format", "json").out());
 
-        assertThat(report.fieldNames()).toIterable().containsExactly("findings", "accepted", "unjudged", "goals", "summary");
-        assertThat(report.get("summary").fieldNames()).toIterable().containsExactly("error", "warning", "info");
-        assertThat(report.get("findings")).isNotEmpty().allSatisfy(finding -> assertThat(finding.fieldNames()).toIterable()
+        assertThat(report.propertyNames()).containsExactly("findings", "accepted", "unjudged", "goals", "summary");
+        assertThat(report.get("summary").propertyNames()).containsExactly("error", "warning", "info");
+        assertThat(report.get("findings")).isNotEmpty().allSatisfy(finding -> assertThat(finding.propertyNames())
                 .containsExactly("rule", "severity", "title", "message", "objects", "file", "line", "column", "because", "harm", "correction", "why", "fix", "fixable", "source"));
         assertThat(report.get("summary").get("error").asInt()).isPositive();
     }
@@ -129,14 +129,14 @@ class CommandsTest {
     @Test
     void ofSeveralDesignsEachFindingNamesItsOwn() throws IOException {
         JsonNode report = new ObjectMapper().readTree(run("check", EXAMPLE, EXAMPLE, "--format", "json").out());
-        assertThat(report.get("findings")).allSatisfy(finding -> assertThat(finding.get("design").asText()).isEqualTo(EXAMPLE));
+        assertThat(report.get("findings")).allSatisfy(finding -> assertThat(finding.get("design").asString()).isEqualTo(EXAMPLE));
     }
 
     @Test
     void findingsForOtherPrograms() throws IOException {
         assertThat(run("check", EXAMPLE, "--format", "github").out()).contains("::error file=" + EXAMPLE + ",line=36,title=FEN-04");
         JsonNode sarif = new ObjectMapper().readTree(run("check", EXAMPLE, "--format", "sarif").out());
-        assertThat(sarif.at("/version").asText()).isEqualTo("2.1.0");
+        assertThat(sarif.at("/version").asString()).isEqualTo("2.1.0");
         assertThat(sarif.at("/runs/0/results")).isNotEmpty();
     }
 
@@ -198,7 +198,7 @@ class CommandsTest {
     void rulesAreListedAndExplained() throws IOException {
         JsonNode rules = new ObjectMapper().readTree(run("rules", "--format", "json").out());
         assertThat(rules.size()).isGreaterThanOrEqualTo(60);
-        assertThat(rules).allSatisfy(rule -> assertThat(rule.fieldNames()).toIterable().containsExactly("id", "title", "severity", "harm", "summary", "source"));
+        assertThat(rules).allSatisfy(rule -> assertThat(rule.propertyNames()).containsExactly("id", "title", "severity", "harm", "summary", "source"));
         assertThat(run("explain", "fen-03").out()).startsWith("# FEN-03 ");
         assertThat(run("explain", "FEN-99").code()).isEqualTo(2);
     }
@@ -378,12 +378,12 @@ class CommandsTest {
     void writesAPredictionInTheDocumentedForm() throws IOException {
         JsonNode json = new ObjectMapper().readTree(runWith(SMALL, "simulate", "-", "--do", "standby:n1", "--then", "h2,h3", "--format", "json").out());
 
-        assertThat(json.fieldNames()).toIterable().contains("failed", "partitions", "fenced", "placement", "lost", "engine");
-        assertThat(json.get("failed")).extracting(JsonNode::asText).containsExactly("h2", "h3");
+        assertThat(json.propertyNames()).contains("failed", "partitions", "fenced", "placement", "lost", "engine");
+        assertThat(json.get("failed")).extracting(JsonNode::asString).containsExactly("h2", "h3");
         assertThat(json.get("partitions").get(0).toString()).isEqualTo("{\"nodes\":[\"n1\"],\"votes\":1,\"quorum\":2,\"quorate\":false,\"acts\":false,\"why\":\"1 vote, 2 required\",\"reason\":\"too-few\"}");
         assertThat(json.get("placement").get("web").isNull()).isTrue();
-        assertThat(json.get("lost")).extracting(JsonNode::asText).contains("web");
-        assertThat(json.get("steps").get(0).get("placement").get("web").asText()).isEqualTo("n2");
+        assertThat(json.get("lost")).extracting(JsonNode::asString).contains("web");
+        assertThat(json.get("steps").get(0).get("placement").get("web").asString()).isEqualTo("n2");
     }
 
     @Test
@@ -497,8 +497,8 @@ class CommandsTest {
         assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"unavailable\":[],\"capacityLeft\":{},"
                 + "\"recovery\":{\"typical\":14.53,\"bound\":109.58}}");
         assertThat(new ObjectMapper().readTree(runWith("node 1: a\nprimitive fs Filesystem params device=/dev/sdb1 directory=/srv fstype=xfs\n",
-                "sweep", "-", "--format", "json").out()).at("/granted/storage/0").asText()).startsWith("The storage behind /dev/sdb1");
-        assertThat(json.get("cutSets").fieldNames()).toIterable().containsExactly("quorum", "fencing", "service");
+                "sweep", "-", "--format", "json").out()).at("/granted/storage/0").asString()).startsWith("The storage behind /dev/sdb1");
+        assertThat(json.get("cutSets").propertyNames()).containsExactly("quorum", "fencing", "service");
         assertThat(json.get("cutSets").get("fencing").get("n1").toString()).isEqualTo("[[\"fence-all\"]]");
         assertThat(json.get("quorum").get("tolerated").asInt()).isEqualTo(1);
         assertThat(json.get("quorum").get("byCount").get(2).toString()).isEqualTo("{\"lost\":\"any 2 cluster nodes\",\"votes\":1,\"quorate\":false,\"why\":\"1 vote, 2 required\",\"reason\":\"too-few\"}");
@@ -539,7 +539,7 @@ class CommandsTest {
         String name = "\u009b2J\u202e\u00fc\ud83d\ude00";
         String out = runWith("quorate: 1\ncluster:\n  nodes:\n    - {id: n1, node: \"\\u009b2J\\u202e\u00fc\ud83d\ude00\"}\n", "sweep", "-", "--format", "json").out();
         assertThat(out).contains("\"\\u009b2J\\u202e\u00fc").doesNotContain("\u009b", "\u202e");
-        assertThat(new ObjectMapper().readTree(out).get("failures").get(0).get("failed").get(0).asText()).isEqualTo(name);
+        assertThat(new ObjectMapper().readTree(out).get("failures").get(0).get("failed").get(0).asString()).isEqualTo(name);
     }
 
     @Test

@@ -2,13 +2,13 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// A verdict that depends on a missing fact names that fact.
 class ConditionsTest {
@@ -24,7 +24,8 @@ class ConditionsTest {
     }
 
     private static JsonNode goal(CheckAnswer answer, String kind) {
-        return answer.json().path("goals").valueStream().filter(goal -> goal.path("kind").asText().equals(kind)).findFirst().orElseThrow();
+        return answer.json().path("goals").valueStream().filter(goal -> goal.path("kind").asString().equals(kind)).findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest
@@ -36,8 +37,8 @@ class ConditionsTest {
     void aMissingFactIsACondition(String name, String kind, String object, String fact) {
         JsonNode goal = goal(CheckAnswer.to(file(name)), kind);
 
-        assertThat(goal.path("verdict").asText()).isEqualTo("unknown");
-        assertThat(goal.path("conditions").valueStream().map(each -> each.path("object").asText() + " " + each.path("fact").asText()))
+        assertThat(goal.path("verdict").asString()).isEqualTo("unknown");
+        assertThat(goal.path("conditions").valueStream().map(each -> each.path("object").asString() + " " + each.path("fact").asString()))
                 .contains(object + " " + fact);
     }
 
@@ -46,7 +47,7 @@ class ConditionsTest {
         String design = text("complete").replace("        - {network: san, through: \"sw-a{n}\"}\n", "")
                 .replace("        - {network: san, through: \"sw-b{n}\"}\n", "") + "goals: [{survive: [network]}]\n";
 
-        assertThat(goal(CheckAnswer.typing(design), "network").path("missing").asText()).startsWith("Met if the storage path of n");
+        assertThat(goal(CheckAnswer.typing(design), "network").path("missing").asString()).startsWith("Met if the storage path of n");
     }
 
     @Test
@@ -54,7 +55,7 @@ class ConditionsTest {
         String design =
                 text("complete").replaceAll("(- \\{network: \\w+), through: \"sw-[ab]\\{n}\"", "$1") + "goals: [{survive: [network]}]\n";
 
-        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asText()))
+        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asString()))
                 .contains("switch");
     }
 
@@ -63,7 +64,7 @@ class ConditionsTest {
         CheckAnswer answer = CheckAnswer.to(file(QNETD));
 
         assertThat(GoalCases.verdicts(answer)).containsExactly("shop host met", "shop site unknown");
-        assertThat(goal(answer, "site").path("missing").asText()).isEqualTo("Met if qnetd is in neither east nor west.");
+        assertThat(goal(answer, "site").path("missing").asString()).isEqualTo("Met if qnetd is in neither east nor west.");
     }
 
     @Test
@@ -94,7 +95,7 @@ class ConditionsTest {
     void aSiteWithoutLinksMayDependOnAnother() throws IOException {
         String unlinked = text("uplinked-room").replaceAll(".*name: (east|west)-lobby.*\n", "");
 
-        assertThat(goal(CheckAnswer.typing(unlinked), "site").path("missing").asText())
+        assertThat(goal(CheckAnswer.typing(unlinked), "site").path("missing").asString())
                 .isEqualTo("Met if lobby stays connected when east or west fails.");
     }
 
@@ -102,7 +103,7 @@ class ConditionsTest {
     void aSiteThatIsLinkedThroughOneRoomIsNoAnswer() throws IOException {
         String design = text("uplinked-room").replaceAll(".*name: west-lobby.*\n", "").replace("place: lobby, ", "");
 
-        assertThat(goal(CheckAnswer.typing(design), "site").path("missing").asText())
+        assertThat(goal(CheckAnswer.typing(design), "site").path("missing").asString())
                 .isEqualTo("Met if qnetd is in none of east, lobby and west.");
     }
 
@@ -115,7 +116,7 @@ class ConditionsTest {
                 .replace("{network: san, through: sw-a1}, {network: san, through: sw-b1}",
                         "{network: san, through: leaf1}, {network: san, through: leaf2}");
 
-        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asText()))
+        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asString()))
                 .containsExactly("uplinks", "uplinks");
     }
 
@@ -126,7 +127,7 @@ class ConditionsTest {
 
         JsonNode goal = goal(CheckAnswer.typing(accepted), "site");
 
-        assertThat(goal.path("verdict").asText()).isEqualTo("accepted");
+        assertThat(goal.path("verdict").asString()).isEqualTo("accepted");
         assertThat(goal.at("/conditions/0/accepted").asBoolean()).isTrue();
     }
 
@@ -138,7 +139,7 @@ class ConditionsTest {
                             - primitive: fs
                               agent: ocf:heartbeat:Filesystem
                               parameters: {device: '172.20.20.200:/pg', directory: /srv/pg, fstype: nfs}""");
-        String condition = goal(CheckAnswer.typing(untimed), "host").at("/conditions/0/condition").asText();
+        String condition = goal(CheckAnswer.typing(untimed), "host").at("/conditions/0/condition").asString();
         assertThat(condition).matches("pg starts within \\d+ s");
 
         String timed = untimed.replace("description: db", "times: {start: %s}".formatted(condition.replaceAll("\\D", "")));

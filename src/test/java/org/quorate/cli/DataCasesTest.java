@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.quorate.advice.Advise;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.GoalVerdict;
+import tools.jackson.databind.JsonNode;
 
 /// Mirrors inside hosts, volume groups and replication parameters decide verdicts as they decide where the data is.
 class DataCasesTest {
@@ -43,9 +43,9 @@ class DataCasesTest {
     private static List<String> result(String design) {
         List<String> results = new ArrayList<>();
         for (JsonNode goal : CheckAnswer.typing(design).json().path("goals")) {
-            String verdict = goal.path("verdict").asText();
+            String verdict = goal.path("verdict").asString();
             if (verdict.equals("unknown") && !goal.path("conditions").isEmpty()) {
-                goal.path("conditions").forEach(each -> results.add(each.path("object").asText() + " " + each.path("fact").asText()));
+                goal.path("conditions").forEach(each -> results.add(each.path("object").asString() + " " + each.path("fact").asString()));
             } else {
                 results.add(verdict);
             }

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// `quorate diff`: how it ends, and what it says.
 class DiffCommandTest {
@@ -126,9 +126,9 @@ class DiffCommandTest {
         String after = file("after.yaml", design.replace("fake: one", "fake: two").replace("vm, node: a", "vm, node: b"));
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", before, after, "--format", "json").out());
 
-        assertThat(report.get("resources")).singleElement().extracting(each -> each.get("action").asText() + " " + each.get("interrupts"))
+        assertThat(report.get("resources")).singleElement().extracting(each -> each.get("action").asString() + " " + each.get("interrupts"))
                 .isEqualTo("move false");
-        assertThat(report.at("/reloads/0/resource").asText()).isEqualTo("web");
+        assertThat(report.at("/reloads/0/resource").asString()).isEqualTo("web");
         assertThat(Answer.to("diff", before, after).out()).contains("interrupts no service", "Migrate  vm", "Reload   web");
     }
 
@@ -254,9 +254,9 @@ class DiffCommandTest {
     void hasTheDocumentedFields() throws IOException {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
-        assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
+        assertThat(report.propertyNames()).containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
                 "reloads", "consequences", "cutShort", "unsafe", "steps");
-        assertThat(report.at("/changes/0/object").asText()).isEqualTo("resource vm-guest1");
-        assertThat(report.at("/changes/0/values/0/after").asText()).isEqualTo("600s");
+        assertThat(report.at("/changes/0/object").asString()).isEqualTo("resource vm-guest1");
+        assertThat(report.at("/changes/0/values/0/after").asString()).isEqualTo("600s");
     }
 }

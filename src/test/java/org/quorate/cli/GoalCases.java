@@ -54,6 +54,6 @@ public final class GoalCases {
     /// Returns the entries of `goals[]`, such as `shop network not-met`.
     public static List<String> verdicts(CheckAnswer answer) {
         return answer.json().path("goals").valueStream().map(goal -> Stream.of("service", "kind", "verdict")
-                .map(field -> goal.path(field).asText()).collect(Collectors.joining(" "))).toList();
+                .map(field -> goal.path(field).asString("null")).collect(Collectors.joining(" "))).toList();
     }
 }

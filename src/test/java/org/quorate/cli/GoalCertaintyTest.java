@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Design;
@@ -10,6 +9,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
+import tools.jackson.databind.JsonNode;
 
 /// Changes a design that meets its goals in ways that must, or must not, change the verdict.
 class GoalCertaintyTest {
@@ -92,7 +92,7 @@ class GoalCertaintyTest {
     @Test
     void anOutageThatNeedsNoMoveIsReplayedWithoutOne() {
         CheckAnswer answer = CheckAnswer.typing(GoalCases.text("two-rooms-one-vote-short", "{services: [pacs], survive: [site]}"));
-        assertThat(answer.json().at("/goals/0/replay")).map(JsonNode::asText).containsExactly("--fail", "room-a");
+        assertThat(answer.json().at("/goals/0/replay")).map(JsonNode::asString).containsExactly("--fail", "room-a");
     }
 
     @Test

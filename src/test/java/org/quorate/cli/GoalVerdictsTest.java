@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.output.Display;
+import tools.jackson.databind.JsonNode;
 
 /// Checks that `check`, `sweep`, `simulate`, `diff` and scripts give the same verdict.
 @Tag("wording")
@@ -24,7 +24,7 @@ class GoalVerdictsTest {
     private static final String SAMPLES = "src/test/resources/fixed-designs/";
 
     private static String[] simulate(String file, JsonNode goal) {
-        return Stream.concat(Stream.of("simulate", file), goal.path("replay").valueStream().map(JsonNode::asText)).toArray(String[]::new);
+        return Stream.concat(Stream.of("simulate", file), goal.path("replay").valueStream().map(JsonNode::asString)).toArray(String[]::new);
     }
 
     private static Answer diff(Path folder, String before, String after) throws IOException {
@@ -48,12 +48,12 @@ class GoalVerdictsTest {
         CheckAnswer answer = CheckAnswer.to(file);
         assertThat(answer.code()).isZero();
         assertThat(answer.only("GOAL-01")).matches(finding -> finding.severity().equals("warning") && finding.line() == 4);
-        JsonNode goal = answer.json().path("goals").valueStream().filter(each -> each.path("kind").asText().equals(kind)).findFirst()
+        JsonNode goal = answer.json().path("goals").valueStream().filter(each -> each.path("kind").asString().equals(kind)).findFirst()
                 .orElseThrow();
-        assertThat(List.of(goal.path("verdict").asText(), goal.path("downtime").asText())).containsExactly("not-met", downtime);
+        assertThat(List.of(goal.path("verdict").asString(), goal.path("downtime").toString())).containsExactly("not-met", downtime);
         assertThat(Answer.to(simulate(file, goal)).lines("Goal:").getLast()).contains("not met");
         assertThat(Answer.to("sweep", file).out()).startsWith("1 of 1 service misses a goal.")
-                .contains("NOT MET").containsIgnoringWhitespaces(answer.only("GOAL-01").json().path("message").asText());
+                .contains("NOT MET").containsIgnoringWhitespaces(answer.only("GOAL-01").json().path("message").asString());
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ class GoalVerdictsTest {
         Map<String, String> endings = Map.of("met", "met for this failure.", "not-met", "not met.", "accepted", "is accepted.");
         assertThat(CheckAnswer.typing(design).json().path("goals")).isNotEmpty()
                 .allSatisfy(goal -> assertThat(Answer.typing(design, simulate("-", goal)).lines("Goal:")).singleElement().asString()
-                        .contains(endings.getOrDefault(goal.path("verdict").asText(), "unknown.")));
+                        .contains(endings.getOrDefault(goal.path("verdict").asString(), "unknown.")));
     }
 
     @ParameterizedTest

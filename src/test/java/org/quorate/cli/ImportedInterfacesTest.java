@@ -101,7 +101,7 @@ class ImportedInterfacesTest {
         CheckAnswer answer = CheckAnswer.to("src/test/resources/cases/scheduler/address-without-port.yaml");
 
         assertThat(answer.only("NET-16").states("portal-ip", "k1", "front").severity()).isEqualTo("warning");
-        assertThat(answer.json().findValuesAsText("fact")).contains("ports");
+        assertThat(answer.json().findValuesAsString("fact")).contains("ports");
     }
 
     @Test
@@ -110,7 +110,7 @@ class ImportedInterfacesTest {
         Answer.to("import", CASES + "interface-missing", "-o", file.toString());
         Files.writeString(file, Files.readString(file).replaceFirst(" *interfaces: .*ens5.*\n", "") + "goals: [{survive: [host]}]\n");
 
-        assertThat(CheckAnswer.to(file.toString()).json().findValuesAsText("fact")).contains("interfaces");
+        assertThat(CheckAnswer.to(file.toString()).json().findValuesAsString("fact")).contains("interfaces");
     }
 
     @Test

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class IncompleteInputTest {
 
@@ -79,7 +79,7 @@ class IncompleteInputTest {
     private static List<String> allFindings(List<String> lines) throws IOException {
         JsonNode json = new ObjectMapper().readTree(Answer.typing(String.join("\n", lines), "check", "-", "--partly", "--format", "json")
                 .out());
-        return Stream.of("findings", "ifNothingElse").flatMap(field -> json.path(field).findValuesAsText("message").stream()).toList();
+        return Stream.of("findings", "ifNothingElse").flatMap(field -> json.path(field).findValuesAsString("message").stream()).toList();
     }
 
     @Test
@@ -107,7 +107,7 @@ class IncompleteInputTest {
         Answer answer = Answer.to("check", LISTING.toString(), CONF, "--format", "json");
 
         assertThat(answer.findings("RES-22")).isEmpty();
-        assertThat(new ObjectMapper().readTree(answer.out()).get("unjudged").findValuesAsText("rule")).contains("RES-22");
+        assertThat(new ObjectMapper().readTree(answer.out()).get("unjudged").findValuesAsString("rule")).contains("RES-22");
         assertThat(Answer.typing("", "check", LISTING.toString(), CONF, "--assume", "rest=none").out()).contains("warning RES-22: ");
     }
 

@@ -2,12 +2,12 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Runs a command with `--format json` and reads its output.
 public final class JsonAnswers {
@@ -30,7 +30,7 @@ public final class JsonAnswers {
     }
 
     public static List<String> texts(JsonNode array) {
-        return items(array).map(JsonNode::asText).toList();
+        return items(array).map(JsonNode::asString).toList();
     }
 
     static Answer run(String input, List<String> command, String... arguments) {
@@ -43,7 +43,7 @@ public final class JsonAnswers {
         assertThat(answer.out()).as(answer.err()).isNotBlank();
         try {
             return MAPPER.readTree(answer.out());
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(answer.out(), malformed);
         }
     }

@@ -1,6 +1,5 @@
 package org.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +37,7 @@ import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.spreadsheet.Target;
 import org.quorate.text.Identifiers;
+import tools.jackson.databind.JsonNode;
 
 /// Lists the enumerated values of JSON output and of tables. They come from the program's types, and not from its answers. So the list
 /// has the rare values too, and does not change when a prediction is corrected.
@@ -143,10 +143,10 @@ final class Keywords {
             value.forEach(item -> collectUndeclared(path, item, undeclared));
         } else if (value.isObject()) {
             value.forEachEntry((key, part) -> collectUndeclared(AnswerPromises.pathOf(path, key), part, undeclared));
-        } else if (value.isTextual()) {
+        } else if (value.isString()) {
             List<String> declared = IN_JSON.stream().filter(each -> each.isAt(path)).flatMap(each -> each.words().stream()).toList();
-            if (!declared.isEmpty() && !declared.contains(value.asText())) {
-                undeclared.add(path + ": " + value.asText());
+            if (!declared.isEmpty() && !declared.contains(value.asString())) {
+                undeclared.add(path + ": " + value.asString());
             }
         }
     }

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cli.output.LearnCsv;
 import org.quorate.cli.output.Streams;
 import org.quorate.lesson.Progress;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// `quorate learn`
 class LearnCommandTest {
@@ -59,8 +59,8 @@ class LearnCommandTest {
                 "A cluster keeps services running");
         JsonNode json =
                 new ObjectMapper().readTree(Answer.to("learn", "01", folder.resolve("good.yaml").toString(), "--format", "json").out());
-        assertThat(json.fieldNames()).toIterable().containsExactly("lesson", "design", "solved", "points", "of", "changes", "goals");
-        assertThat(json.at("/goals/0").fieldNames()).toIterable().containsExactly("goal", "met", "actual");
+        assertThat(json.propertyNames()).containsExactly("lesson", "design", "solved", "points", "of", "changes", "goals");
+        assertThat(json.at("/goals/0").propertyNames()).containsExactly("goal", "met", "actual");
     }
 
     @Test

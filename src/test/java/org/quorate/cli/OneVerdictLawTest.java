@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +29,7 @@ import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.timeline.Downtime;
+import tools.jackson.databind.JsonNode;
 
 /// For each service, failure and start state, all outputs have the same verdict and downtime, and they count findings alike.
 class OneVerdictLawTest {
@@ -87,8 +87,8 @@ class OneVerdictLawTest {
     }
 
     private static String describe(JsonNode goal) {
-        return String.join(" ", goal.path("service").asText(), goal.path("kind").asText(), goal.path("verdict").asText(),
-                goal.path("downtime").asText());
+        return String.join(" ", goal.path("service").asString(), goal.path("kind").asString(), goal.path("verdict").asString(),
+                goal.path("downtime").toString());
     }
 
     private static String describe(GoalCell cell) {

@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// The times of operations decide goal verdicts.
 class OperationTimesTest {
@@ -52,7 +52,7 @@ class OperationTimesTest {
             """)
     void aStatedTimeFailsAndAnEstimateIsInDoubt(String settings, String verdict, String rule) {
         CheckAnswer answer = CheckAnswer.typing(crashing(600, settings));
-        assertThat(answer.json().get("goals").get(0).get("verdict").asText()).isEqualTo(verdict);
+        assertThat(answer.json().get("goals").get(0).get("verdict").asString()).isEqualTo(verdict);
         assertThat(answer.rules()).contains(rule);
     }
 
@@ -60,10 +60,10 @@ class OperationTimesTest {
     void aStopThatTimesOutAlsoCountsForUnrelatedServices() {
         String design = design("{services: [web], survive: [crash], within: 15}",
                 "{primitive: web, agent: 'ocf:pacemaker:Dummy'}, {primitive: app, agent: 'ocf:pacemaker:Dummy', times: {stop: %d}}");
-        assertThat(goal(design.formatted(2)).get("verdict").asText()).isEqualTo("met");
+        assertThat(goal(design.formatted(2)).get("verdict").asString()).isEqualTo("met");
         JsonNode missed = goal(design.formatted(400));
-        assertThat(missed.get("verdict").asText()).isEqualTo("not-met");
-        assertThat(missed.get("failure").asText()).contains("app");
+        assertThat(missed.get("verdict").asString()).isEqualTo("not-met");
+        assertThat(missed.get("failure").asString()).contains("app");
     }
 
     @Test
@@ -105,8 +105,8 @@ class OperationTimesTest {
                 {primitive: db, agent: 'ocf:heartbeat:redis', times: {start: 5}},
                     {bundle: db-bundle, of: db, container: {engine: podman, options: {image: db, replicas: 3, promoted-max: 1}},
                      network: {options: {control-port: 3124}}}"""));
-        assertThat(goal.get("verdict").asText()).isEqualTo("unknown");
-        assertThat(goal.get("conditions")).map(each -> each.get("object").asText()).containsExactly("db");
+        assertThat(goal.get("verdict").asString()).isEqualTo("unknown");
+        assertThat(goal.get("conditions")).map(each -> each.get("object").asString()).containsExactly("db");
     }
 
     @Test
@@ -114,7 +114,7 @@ class OperationTimesTest {
         assertThat(goal(design("{survive: [crash]}", """
                 {primitive: web, agent: 'ocf:heartbeat:apache', times: {start: 300}},
                     {bundle: site, of: web, container: {engine: podman, options: {image: web}},
-                     network: {options: {control-port: 3124}}}""")).get("verdict").asText()).isEqualTo("not-met");
+                     network: {options: {control-port: 3124}}}""")).get("verdict").asString()).isEqualTo("not-met");
     }
 
     @Test

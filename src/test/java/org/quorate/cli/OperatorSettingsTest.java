@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.model.Design;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Changes a cluster in which operators have left maintenance mode, a standby node, a disabled service and a ban.
 class OperatorSettingsTest {

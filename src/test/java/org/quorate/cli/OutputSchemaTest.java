@@ -2,12 +2,8 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +16,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Checks the published schema of the JSON output against real output, in both directions.
 class OutputSchemaTest {
@@ -101,7 +100,7 @@ class OutputSchemaTest {
 
     @Test
     void theSchemaAllowsNewFieldsButNoWrongValues() {
-        ObjectNode check = OUTPUTS.getFirst().json().deepCopy();
+        ObjectNode check = OUTPUTS.getFirst().json().deepCopy().asObject();
         ObjectNode finding = (ObjectNode) check.at("/findings/0");
 
         finding.put("later", true);
@@ -151,12 +150,12 @@ class OutputSchemaTest {
     }
 
     private static List<String> keywords(String pointer) {
-        return parts(pointer).stream().map(part -> SCHEMA.at(part + "/const")).filter(JsonNode::isTextual).map(JsonNode::asText).toList();
+        return parts(pointer).stream().map(part -> SCHEMA.at(part + "/const")).filter(JsonNode::isString).map(JsonNode::asString).toList();
     }
 
-    private static Set<ValidationMessage> violations(String definition, JsonNode output) {
+    private static List<?> violations(String definition, JsonNode output) {
         ObjectNode schema = SCHEMA.deepCopy().put("$ref", "#/$defs/" + definition);
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema).validate(output);
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(schema).validate(output);
     }
 
     private static void collectProperties(String pointer, Set<String> properties) {
@@ -173,7 +172,7 @@ class OutputSchemaTest {
         JsonNode schema = SCHEMA.at(pointer);
         List<String> parts = new ArrayList<>(List.of(pointer));
         if (schema.has("$ref")) {
-            parts.addAll(parts(schema.get("$ref").asText().substring(1)));
+            parts.addAll(parts(schema.get("$ref").asString().substring(1)));
         }
         for (String combination : List.of("allOf", "anyOf")) {
             for (int index = 0; index < schema.path(combination).size(); index++) {

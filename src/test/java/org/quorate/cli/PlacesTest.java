@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Findings stand at the line and column of what they speak of.
 class PlacesTest {
@@ -76,7 +76,7 @@ class PlacesTest {
         JsonNode location = result(new ObjectMapper().readTree(Answer.to("check", file, "--format", "sarif").out()).at("/runs/0/results"))
                 .at("/locations/0/physicalLocation");
         assertThat(location.at("/region").toString()).isEqualTo("{\"startLine\":17,\"startColumn\":25}");
-        assertThat(location.at("/artifactLocation/uri").asText()).startsWith("file:///").endsWith("my%20shop.yaml");
+        assertThat(location.at("/artifactLocation/uri").asString()).startsWith("file:///").endsWith("my%20shop.yaml");
     }
 
     @Test
@@ -89,7 +89,7 @@ class PlacesTest {
             JsonNode last = results.get(results.size() - 1);
 
             assertThat(answer.code()).isEqualTo(2);
-            assertThat(last.at("/message/text").asText()).startsWith("topologie is not a valid key for a design.");
+            assertThat(last.at("/message/text").asString()).startsWith("topologie is not a valid key for a design.");
             assertThat(last.at("/locations/0/physicalLocation/region/startLine").asInt()).isEqualTo(2);
         }
     }
@@ -157,7 +157,7 @@ class PlacesTest {
 
     private static JsonNode result(JsonNode results) {
         for (JsonNode result : results) {
-            if (result.get("ruleId").asText().equals("FEN-09")) {
+            if (result.get("ruleId").asString().equals("FEN-09")) {
                 return result;
             }
         }

@@ -2,9 +2,9 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// Recoveries that need fencing, and the reasons that `simulate` gives.
 class RecoveryCasesTest {
@@ -12,7 +12,7 @@ class RecoveryCasesTest {
     private static final String CASES = "src/test/resources/cases/recovery/";
 
     private static JsonNode resource(SimulateAnswer answer, String name) {
-        return answer.json().path("resources").valueStream().filter(each -> each.path("resource").asText().equals(name)).findFirst()
+        return answer.json().path("resources").valueStream().filter(each -> each.path("resource").asString().equals(name)).findFirst()
                 .orElseThrow();
     }
 
@@ -21,8 +21,8 @@ class RecoveryCasesTest {
         SimulateAnswer answer = SimulateAnswer.to(CASES + "lost-node.xml", "--fail", "node2");
 
         assertThat(answer.unfenced()).containsExactly("remote1 []");
-        assertThat(resource(answer, "app").path("turn").asText()).isEqualTo("blocked");
-        assertThat(resource(answer, "app").path("reason").asText()).isEqualTo("may-still-run");
+        assertThat(resource(answer, "app").path("turn").asString()).isEqualTo("blocked");
+        assertThat(resource(answer, "app").path("reason").asString()).isEqualTo("may-still-run");
     }
 
     @Test
@@ -45,8 +45,8 @@ class RecoveryCasesTest {
     void aMoveNamesTheScoresThatDecide() {
         SimulateAnswer answer = SimulateAnswer.to(CASES + "moves-back.crm", "--fail", "alder", "--then", "return:alder");
 
-        assertThat(resource(answer, "vm-books").path("reason").asText()).isEqualTo("score");
-        assertThat(resource(answer, "vm-books").path("why").asText()).contains("books-home", "500", "stickiness", "100");
+        assertThat(resource(answer, "vm-books").path("reason").asString()).isEqualTo("score");
+        assertThat(resource(answer, "vm-books").path("why").asString()).contains("books-home", "500", "stickiness", "100");
     }
 
     @Test
@@ -54,7 +54,7 @@ class RecoveryCasesTest {
         SimulateAnswer answer = SimulateAnswer.to("src/test/resources/cases/changes/blocked-after-failed-stop.xml", "--do",
                 "stop-fails:db");
 
-        assertThat(resource(answer, "vip").path("turn").asText()).isEqualTo("lost");
-        assertThat(resource(answer, "vip").path("why").asText()).endsWith("(co)");
+        assertThat(resource(answer, "vip").path("turn").asString()).isEqualTo("lost");
+        assertThat(resource(answer, "vip").path("why").asString()).endsWith("(co)");
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// Sizes, disks, switches and a mirror's witness are conditions where they decide a verdict, and nowhere else.
 class RecoveryConditionsTest {
@@ -36,8 +36,8 @@ class RecoveryConditionsTest {
     }
 
     private static List<String> conditions(JsonNode goal) {
-        return goal.path("conditions").isEmpty() ? List.of(goal.path("verdict").asText())
-                : goal.path("conditions").valueStream().map(each -> each.path("object").asText() + " " + each.path("fact").asText())
+        return goal.path("conditions").isEmpty() ? List.of(goal.path("verdict").asString())
+                : goal.path("conditions").valueStream().map(each -> each.path("object").asString() + " " + each.path("fact").asString())
                         .toList();
     }
 
@@ -147,7 +147,7 @@ class RecoveryConditionsTest {
         String design = text("window-ship/shop-met", "[rack]", "[crash, host, rack]");
 
         assertThat(CheckAnswer.typing(design).json().path("goals").valueStream()
-                .filter(goal -> conditions(goal).contains("alder switches")).map(goal -> goal.path("kind").asText()))
+                .filter(goal -> conditions(goal).contains("alder switches")).map(goal -> goal.path("kind").asString()))
                 .containsExactly("rack");
     }
 

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.apache.commons.io.file.PathUtils;
 import org.quorate.PreloadedPcs;
 import org.quorate.RealTool;
 import org.quorate.spreadsheet.CsvText;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// A call in a release's `calls.txt`, with the promises of the release's answer. In a call with `&&`, the answer is that of the
 /// exported script.

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Checks that the designs, tables, profiles and blueprints of each release keep their meaning.
 class ReleasedFilesTest {
@@ -180,6 +180,6 @@ class ReleasedFilesTest {
     }
 
     private static List<JsonNode> services(JsonNode design) {
-        return design.at("/cluster/resources").valueStream().filter(item -> !item.path("agent").asText().startsWith("stonith:")).toList();
+        return design.at("/cluster/resources").valueStream().filter(item -> !item.path("agent").asString().startsWith("stonith:")).toList();
     }
 }

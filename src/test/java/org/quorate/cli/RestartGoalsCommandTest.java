@@ -2,13 +2,13 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.simulate.goal.RestartGoalsTest;
+import tools.jackson.databind.ObjectMapper;
 
 /// Tests the goals `return` and `cold-start` in the subcommands.
 class RestartGoalsCommandTest {
@@ -37,7 +37,7 @@ class RestartGoalsCommandTest {
         assertThat(Answer.to("sweep", design, "--format", "json").out()).doesNotContain("restarts");
         assertThat(Answer.to("sweep", design, "--restarts").out()).contains("RETURN", "COLD-START", "stonith-action=off");
         assertThat(new ObjectMapper().readTree(Answer.to("sweep", design, "--restarts", "--format", "json").out()).path("restarts"))
-                .map(cell -> cell.path("kind").asText()).containsExactly("return", "cold-start");
+                .map(cell -> cell.path("kind").asString()).containsExactly("return", "cold-start");
     }
 
     @Test

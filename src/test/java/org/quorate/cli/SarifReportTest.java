@@ -2,14 +2,14 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SarifReportTest {
     private static final String DESIGN = """
@@ -30,24 +30,24 @@ class SarifReportTest {
     @Test
     void aRefusedFileHasARuleAndFailsTheInvocation() throws IOException {
         JsonNode run = run("quorate: 2\ncluster: [");
-        assertThat(run.at("/invocations/0/executionSuccessful").asText()).isEqualTo("false");
-        assertThat(run.at("/tool/driver/rules").findValuesAsText("id")).contains(run.at("/results/0/ruleId").asText());
+        assertThat(run.at("/invocations/0/executionSuccessful").asString()).isEqualTo("false");
+        assertThat(run.at("/tool/driver/rules").findValuesAsString("id")).contains(run.at("/results/0/ruleId").asString());
     }
 
     @Test
     void rulesHaveALevelAndTheirPage() throws IOException {
         JsonNode run = run(DESIGN);
-        assertThat(run.at("/invocations/0/executionSuccessful").asText()).isEqualTo("true");
+        assertThat(run.at("/invocations/0/executionSuccessful").asString()).isEqualTo("true");
         assertThat(run.at("/tool/driver/rules")).isNotEmpty().allSatisfy(rule -> {
-            assertThat(rule.at("/defaultConfiguration/level").asText()).isIn("error", "warning", "note");
-            assertThat(rule.at("/help/markdown").asText()).contains(rule.get("id").asText());
+            assertThat(rule.at("/defaultConfiguration/level").asString()).isIn("error", "warning", "note");
+            assertThat(rule.at("/help/markdown").asString()).contains(rule.get("id").asString());
         });
     }
 
     @Test
     void fingerprintsAreDistinctAndSurviveMovedLines() throws IOException {
-        List<String> fingerprints = run(DESIGN).findValuesAsText("ruleAndObjects/v1");
+        List<String> fingerprints = run(DESIGN).findValuesAsString("ruleAndObjects/v1");
         assertThat(fingerprints).hasSizeGreaterThan(1).doesNotHaveDuplicates();
-        assertThat(run(DESIGN.replace("cluster:", "\n\ncluster:")).findValuesAsText("ruleAndObjects/v1")).isEqualTo(fingerprints);
+        assertThat(run(DESIGN.replace("cluster:", "\n\ncluster:")).findValuesAsString("ruleAndObjects/v1")).isEqualTo(fingerprints);
     }
 }

@@ -2,11 +2,11 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /// A service that keeps data and moves meets a goal only if the design says how its data follows. Other services need nothing.
 class ServiceDataLawTest {
@@ -81,8 +81,8 @@ class ServiceDataLawTest {
     private static List<String> conditionsOfApp(String design) {
         JsonNode goals = CheckAnswer.typing(design).json().path("goals");
         assertThat(goals).as(design).hasSize(1);
-        return goals.get(0).path("conditions").valueStream().filter(each -> each.path("object").asText().equals("app"))
-                .map(each -> each.path("fact").asText()).distinct().toList();
+        return goals.get(0).path("conditions").valueStream().filter(each -> each.path("object").asString().equals("app"))
+                .map(each -> each.path("fact").asString()).distinct().toList();
     }
 
     @Test

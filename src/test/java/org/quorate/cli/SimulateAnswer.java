@@ -3,13 +3,13 @@ package org.quorate.cli;
 import static org.quorate.cli.JsonAnswers.items;
 import static org.quorate.cli.JsonAnswers.texts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.Stated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads the JSON of `simulate`, so that a test depends neither on the wording nor on the terminal layout. Lists have one line of names and
 /// reason ids for each item, and describe the last step.
@@ -31,7 +31,7 @@ public record SimulateAnswer(int code, JsonNode json) {
 
     /// Returns an answer whose resources, fencing, warnings and timeline are those of all steps, in order.
     public SimulateAnswer allSteps() {
-        ObjectNode all = json.deepCopy();
+        ObjectNode all = json.deepCopy().asObject();
         if (json.has("steps")) {
             for (String name : List.of("resources", "fenced", "warningReasons", "timeline")) {
                 all.putArray(name).addAll(items(json.get("steps")).flatMap(step -> items(step.required(name))).toList());
@@ -74,7 +74,7 @@ public record SimulateAnswer(int code, JsonNode json) {
 
     /// Returns the node on which a resource runs; `-` if it is stopped.
     public String node(String resource) {
-        return json.required("placement").required(resource).asText("-");
+        return json.required("placement").required(resource).asString("-");
     }
 
     public List<String> promoted() {
@@ -88,7 +88,7 @@ public record SimulateAnswer(int code, JsonNode json) {
 
     /// Returns the rules of the findings that the prediction may not take into account.
     public List<String> doubts() {
-        return json.path("doubts").findValuesAsText("rule");
+        return json.path("doubts").findValuesAsString("rule");
     }
 
     /// Returns the value that is taken for each unknown option.
@@ -121,6 +121,6 @@ public record SimulateAnswer(int code, JsonNode json) {
     }
 
     private static String text(JsonNode item, String field) {
-        return item.required(field).asText("-");
+        return item.required(field).asString("-");
     }
 }

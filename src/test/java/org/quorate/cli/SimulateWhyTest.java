@@ -2,14 +2,14 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SimulateWhyTest {
 
@@ -34,10 +34,10 @@ class SimulateWhyTest {
     void jsonHasTheTermsOfEachScore() throws IOException {
         JsonNode why = new ObjectMapper().readTree(simulate("--why", "db", "--format", "json").out()).get("why");
 
-        assertThat(why.get("nodes")).map(JsonNode::asText).containsExactly("node1");
-        assertThat(why.get("reason").asText()).isEqualTo("only-node");
-        assertThat(why.get("scores").findValuesAsText("total")).containsExactly("200", "-1000000", "-1000000");
-        assertThat(why.get("scores").findValuesAsText("constraint")).containsExactly("first", "never2", "never3");
+        assertThat(why.get("nodes")).map(JsonNode::asString).containsExactly("node1");
+        assertThat(why.get("reason").asString()).isEqualTo("only-node");
+        assertThat(why.get("scores").findValuesAsString("total")).containsExactly("200", "-1000000", "-1000000");
+        assertThat(why.get("scores").findValuesAsString("constraint")).containsExactly("first", "never2", "never3");
         assertThat(why.get("rootCause").isNull()).isTrue();
     }
 
@@ -45,9 +45,9 @@ class SimulateWhyTest {
     void jsonHasTheRootCauseAfterAFailure() throws IOException {
         JsonNode json = new ObjectMapper().readTree(simulate("--why", "web", "--fail", "node1", "--format", "json").out());
 
-        assertThat(json.at("/why/reason").asText()).isEqualTo("stopped");
-        assertThat(json.at("/why/rootCause/resource").asText()).isEqualTo("db");
-        assertThat(json.at("/why/rootCause/dependents")).map(JsonNode::asText).containsExactly("web");
+        assertThat(json.at("/why/reason").asString()).isEqualTo("stopped");
+        assertThat(json.at("/why/rootCause/resource").asString()).isEqualTo("db");
+        assertThat(json.at("/why/rootCause/dependents")).map(JsonNode::asString).containsExactly("web");
         assertThat(json.at("/placement/web").isNull()).isTrue();
     }
 

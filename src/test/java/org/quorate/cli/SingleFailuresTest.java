@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// The matrix, the count, the JSON and `diff` know the same single failures.
 class SingleFailuresTest {
@@ -39,7 +39,7 @@ class SingleFailuresTest {
 
         assertThat(sweep.at("/cutSets/service/shop")).hasToString("[[\"host:elm1/port3\"]]");
         assertThat(sweep.at("/failures")).filteredOn(each -> !each.get("unavailable").isEmpty())
-                .extracting(each -> each.at("/failed/0").asText())
+                .extracting(each -> each.at("/failed/0").asString())
                 .containsExactly("host:elm1/port3");
     }
 
@@ -103,7 +103,7 @@ class SingleFailuresTest {
 
     private static List<String> consequences(String before, String after) throws IOException {
         return json("diff", before, after).get("consequences").valueStream()
-                .map(each -> each.get("severity").asText() + " " + each.get("topic").asText()).toList();
+                .map(each -> each.get("severity").asString() + " " + each.get("topic").asString()).toList();
     }
 
     private static JsonNode json(String... arguments) throws IOException {

@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.model.Design;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
+import tools.jackson.databind.JsonNode;
 
 /// An uplink between sites without a site link is a cable that can be cut.
 class SiteCablesTest {
@@ -66,12 +66,12 @@ class SiteCablesTest {
 
     private static List<String> conditions(CheckAnswer answer) {
         return answer.json().path("goals").path(0).path("conditions").valueStream()
-                .map(each -> each.path("object").asText() + " " + each.path("fact").asText()).toList();
+                .map(each -> each.path("object").asString() + " " + each.path("fact").asString()).toList();
     }
 
     private static List<String> failures(String design) {
         JsonNode sweep = JsonAnswers.parse(JsonAnswers.run(design, List.of("sweep", "-")));
-        return sweep.path("failures").valueStream().map(each -> each.path("failed").path(0).asText()).toList();
+        return sweep.path("failures").valueStream().map(each -> each.path("failed").path(0).asString()).toList();
     }
 
     @Test

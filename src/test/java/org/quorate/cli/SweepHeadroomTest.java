@@ -2,12 +2,12 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.cli.output.Display;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SweepHeadroomTest {
 
@@ -21,15 +21,15 @@ class SweepHeadroomTest {
     @Test
     void eachSituationHasItsRoom() throws IOException {
         JsonNode headroom = headroom(SAMPLE);
-        assertThat(headroom.findValuesAsText("loss")).containsExactly("none", "node", "rack", "site");
-        assertThat(headroom.findValuesAsText("room")).containsExactly("20", "12", "12", "0");
+        assertThat(headroom.findValuesAsString("loss")).containsExactly("none", "node", "rack", "site");
+        assertThat(headroom.findValuesAsString("room")).containsExactly("20", "12", "12", "0");
         assertThat(headroom.get("enforced").asBoolean()).isFalse();
     }
 
     @Test
     void aDesignWithoutGuestsNeedsASize() throws IOException {
         assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml").isNull()).isTrue();
-        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room"))
+        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsString("room"))
                 .startsWith("4", "2");
     }
 

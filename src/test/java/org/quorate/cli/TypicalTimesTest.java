@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.goal.search.StepGoalsTest;
+import tools.jackson.databind.JsonNode;
 
 class TypicalTimesTest {
 

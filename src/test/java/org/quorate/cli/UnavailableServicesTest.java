@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /// The commands count a service that runs without its clients as down.
 class UnavailableServicesTest {
@@ -20,11 +20,11 @@ class UnavailableServicesTest {
     void jsonListsThemBesideTheStoppedResources() {
         JsonNode outcome = SimulateAnswer.to(DESIGN, "--fail", "sw-public").json();
         assertThat(outcome.path("lost")).isEmpty();
-        assertThat(outcome.path("unavailable").findValuesAsText("resource")).containsExactly("vip", "app");
-        assertThat(outcome.path("unavailable").findValuesAsText("reason")).allMatch(reason -> reason.contains("sw-public"));
+        assertThat(outcome.path("unavailable").findValuesAsString("resource")).containsExactly("vip", "app");
+        assertThat(outcome.path("unavailable").findValuesAsString("reason")).allMatch(reason -> reason.contains("sw-public"));
 
         JsonNode sweep = JsonAnswers.parse(JsonAnswers.run("", List.of("sweep"), DESIGN));
-        assertThat(sweep.path("failures").findValuesAsText("resource")).containsExactly("shop", "shop");
+        assertThat(sweep.path("failures").findValuesAsString("resource")).containsExactly("shop", "shop");
         assertThat(sweep.path("failures").findValues("lost")).allMatch(JsonNode::isEmpty);
         assertThat(sweep.at("/cutSets/service/shop")).hasToString("[[\"sw-public\"],[\"host:n1/port3\"]]");
     }

@@ -2,7 +2,6 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /// A guest node that keeps running without a path to its clients is an outage of its services.
 class UnreachableGuestTest {
@@ -23,7 +23,7 @@ class UnreachableGuestTest {
     }
 
     private static List<String> unavailable(String design, String failure) {
-        return SimulateAnswer.typing(design, "--fail", failure).json().path("unavailable").findValuesAsText("resource");
+        return SimulateAnswer.typing(design, "--fail", failure).json().path("unavailable").findValuesAsString("resource");
     }
 
     @ParameterizedTest
@@ -44,8 +44,8 @@ class UnreachableGuestTest {
     void anUnknownNetworkIsACondition() throws IOException {
         JsonNode goal = CheckAnswer.typing(ship()).json().path("goals").path(0);
 
-        assertThat(goal.path("verdict").asText()).isEqualTo("unknown");
-        assertThat(goal.path("conditions").findValuesAsText("fact")).contains("subnet");
+        assertThat(goal.path("verdict").asString()).isEqualTo("unknown");
+        assertThat(goal.path("conditions").findValuesAsString("fact")).contains("subnet");
         assertThat(SimulateAnswer.typing(ship(), "--fail", "sw-3").assumed().values()).anyMatch(text -> text.contains("vm-alarmvm"));
         assertThat(GoalCases.verdicts(CheckAnswer.typing(withSubnet()))).containsExactly("alarm network not-met");
     }

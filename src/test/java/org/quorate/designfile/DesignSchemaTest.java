@@ -2,21 +2,16 @@ package org.quorate.designfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.google.common.hash.Hashing;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -25,12 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.yaml.Comments;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// The published schema accepts what is written and refuses what cannot be read.
 class DesignSchemaTest {
 
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-    private static final JsonSchema SCHEMA = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(DesignSchema.text());
+    private static final ObjectMapper YAML = new YAMLMapper();
+    private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(DesignSchema.text());
 
     @Test
     void the_published_schema_is_the_one_that_the_forms_make() throws IOException {
@@ -47,7 +44,7 @@ class DesignSchemaTest {
     @CsvSource({"2, 697840f", "3, 85b3ee16", "4, ee6a7b90", "5, 19871cd6", "6, 14aa7d49", "7, 022f64711"})
     void theSchemaThatReleasedDesignsNameStillAcceptsThem(int version, String release) throws IOException {
         try (InputStream released = DesignSchema.class.getResourceAsStream("/schema/quorate-design-%d.schema.json".formatted(version))) {
-            JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(released);
+            Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(released);
             String design = Files.readString(Path.of("src/test/resources/releases/%s/format-%d-keys.yaml".formatted(release, version)));
             assertThat(schema.validate(YAML.readTree(design))).isEmpty();
             assertThat(problems(design)).isEmpty();
@@ -78,7 +75,7 @@ class DesignSchemaTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-    void accepts_what_is_written(long seed) throws JsonProcessingException {
+    void accepts_what_is_written(long seed) {
         assertThat(problems(DesignText.print(new RandomDesign(seed).design(), Comments.NONE))).isEmpty();
     }
 
@@ -100,18 +97,18 @@ class DesignSchemaTest {
         "quorate: 1\ncluster: {properties: {a: {secrets: b}}}",
         "quorate: 1\ndiagram: {a: {at: [1]}}",
     })
-    void refuses_what_cannot_be_read(String text) throws JsonProcessingException {
+    void refuses_what_cannot_be_read(String text) {
         assertThat(problems(text)).isNotEmpty();
         org.assertj.core.api.Assertions.assertThatThrownBy(() -> DesignText.parse("x", text)).isInstanceOf(org.quorate.finding.UnusableFileException.class);
     }
 
     @Test
-    void says_what_every_key_means() throws JsonProcessingException {
+    void says_what_every_key_means() {
         new ObjectMapper().readTree(DesignSchema.text()).findValues("properties").forEach(properties -> properties.properties()
-                .forEach(property -> assertThat(property.getValue().path("description").asText()).as(property.getKey()).endsWith(".")));
+                .forEach(property -> assertThat(property.getValue().path("description").asString()).as(property.getKey()).endsWith(".")));
     }
 
-    private static Set<ValidationMessage> problems(String text) throws JsonProcessingException {
+    private static List<?> problems(String text) {
         return SCHEMA.validate(YAML.readTree(text));
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.RuntimeCases;
 import org.quorate.cli.Answer;
+import tools.jackson.databind.ObjectMapper;
 
 /// `diff` predicts a removal from the scores and attributes that the cluster really has, as crm_simulate does.
 class RemovalsFromStatusTest {
@@ -38,7 +38,7 @@ class RemovalsFromStatusTest {
         Answer answer = Answer.to("diff", file("before.xml", before), file("after.xml", after), "--format", "json");
         assertThat(answer.code()).as(answer.err()).isOne();
         return new ObjectMapper().readTree(answer.out()).path("resources").valueStream()
-                .map(move -> move.path("action").asText() + " " + move.path("resource").asText()).toList();
+                .map(move -> move.path("action").asString() + " " + move.path("resource").asString()).toList();
     }
 
     private List<String> confirmed(String cib, String removed) throws IOException {

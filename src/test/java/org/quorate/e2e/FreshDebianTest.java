@@ -2,8 +2,6 @@ package org.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool.Outcome;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Deploys a design on freshly installed hosts, changes it, and loses two nodes. `.ci/deploy` selects the Debian release.
 @Tag("realcluster")
@@ -125,8 +125,8 @@ class FreshDebianTest {
         List<String> hosts = new ArrayList<>();
         for (String line : cluster.events()) {
             JsonNode event = new ObjectMapper().readTree(line);
-            if (event.path("by").asText().contains("fence_ipmilan")) {
-                hosts.add(event.required("host").asText());
+            if (event.path("by").asString().contains("fence_ipmilan")) {
+                hosts.add(event.required("host").asString());
             }
         }
         return hosts;

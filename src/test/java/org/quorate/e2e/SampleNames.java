@@ -2,8 +2,6 @@ package org.quorate.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Keeps the names and addresses of the samples out of live tests. A shared name can hide a fault: Debian's default node is `node1` too.
 final class SampleNames {
@@ -29,8 +29,8 @@ final class SampleNames {
     static void assertUnusedIn(String specification) throws IOException {
         Set<String> ofHosts = new HashSet<>();
         for (JsonNode host : new ObjectMapper().readTree(specification).findParents("name")) {
-            Stream.of("name", "addr", "bmc").filter(host::has).forEach(key -> ofHosts.add(host.get(key).asText()));
-            host.path("addrs").forEach(address -> ofHosts.add(address.asText()));
+            Stream.of("name", "addr", "bmc").filter(host::has).forEach(key -> ofHosts.add(host.get(key).asString()));
+            host.path("addrs").forEach(address -> ofHosts.add(address.asString()));
         }
         ofHosts.retainAll(ofSamples());
         assertThat(ofHosts).as("names and addresses that a sample uses").isEmpty();

@@ -2,7 +2,6 @@ package org.quorate.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.quorate.RealTool;
+import tools.jackson.databind.ObjectMapper;
 
 /// Runs the installed pcs or crm on CIB files. The tool is loaded once for many calls.
 final class ForkedTool {

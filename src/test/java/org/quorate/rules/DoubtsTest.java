@@ -2,7 +2,6 @@ package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.quorate.cli.Answer;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.cli.JsonAnswers;
 import org.quorate.cli.SimulateAnswer;
+import tools.jackson.databind.JsonNode;
 
 class DoubtsTest {
 
@@ -38,8 +38,8 @@ class DoubtsTest {
     void everyPredictionHasThem(String command) {
         JsonNode json = JsonAnswers.typing(ONE_KEY, command.split(" "));
 
-        assertThat(json.path("doubts").findValuesAsText("rule")).containsExactly("FEN-11");
-        Stated.assertIn(json.at("/doubts/0/message").asText(), "n1", "n2", "n3", "1");
+        assertThat(json.path("doubts").findValuesAsString("rule")).containsExactly("FEN-11");
+        Stated.assertIn(json.at("/doubts/0/message").asString(), "n1", "n2", "n3", "1");
         assertThat(json.path("assumed")).isNotEmpty();
         assertThat(Answer.typing(ONE_KEY, command.split(" ")).out()).contains("FEN-11");
     }
@@ -145,6 +145,6 @@ class DoubtsTest {
     @ValueSource(strings = {"simulate -", "simulate - --fail n1", "sweep -"})
     void commandsWithoutAFenceDeviceAreADoubt(String command) {
         JsonNode json = JsonAnswers.typing("pcs cluster setup shop n1 n2\npcs resource create app Dummy\n", command.split(" "));
-        assertThat(json.path("doubts").findValuesAsText("rule")).containsExactly("FEN-02");
+        assertThat(json.path("doubts").findValuesAsString("rule")).containsExactly("FEN-02");
     }
 }

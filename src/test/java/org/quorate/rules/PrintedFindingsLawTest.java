@@ -2,8 +2,6 @@ package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +23,8 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.text.Sentence;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Checks that the text of `check` prints or counts every finding of the JSON, and gives the manual fix of a rule once.
 class PrintedFindingsLawTest {
@@ -87,7 +87,7 @@ class PrintedFindingsLawTest {
             if (heading.matches()) {
                 covered.add(heading.group(1));
                 assertThat(findings).as(line).anyMatch(finding -> label(finding).equals(heading.group(1))
-                        && heading.group(2).startsWith(Sentence.withoutStop(finding.get("message").asText())));
+                        && heading.group(2).startsWith(Sentence.withoutStop(finding.get("message").asString())));
             } else if (counted.matches()) {
                 covered.addAll(Collections.nCopies(Integer.parseInt(counted.group(1)), covered.getLast()));
             } else if (line.startsWith("  Manual fix: ")) {
@@ -100,6 +100,6 @@ class PrintedFindingsLawTest {
     }
 
     private static String label(JsonNode finding) {
-        return finding.get("severity").asText() + " " + finding.get("rule").asText();
+        return finding.get("severity").asString() + " " + finding.get("rule").asString();
     }
 }

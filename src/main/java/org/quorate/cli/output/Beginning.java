@@ -1,11 +1,10 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import org.quorate.advice.recovery.RecoverySteps;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.found.FoundState;
+import tools.jackson.core.JsonGenerator;
 
 /// The state with which a prediction begins, for an input that has a status.
 ///
@@ -42,8 +41,8 @@ public record Beginning(FoundState found, boolean isAsFound, Facts facts) {
         return isAsFound && (found.hasFailure() || found.recovery().text().isPresent());
     }
 
-    void json(JsonGenerator json) throws IOException {
-        json.writeStringField("startState", isAsFound ? "imported" : "fresh");
+    void json(JsonGenerator json) {
+        json.writeStringProperty("startState", isAsFound ? "imported" : "fresh");
         FoundJson.write(json, found);
     }
 }

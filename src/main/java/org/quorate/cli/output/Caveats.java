@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +17,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Groups;
+import tools.jackson.core.JsonGenerator;
 
 /// What every prediction says of itself.
 ///
@@ -115,13 +114,13 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     }
 
     /// Writes the fields of a prediction for programs.
-    void json(JsonGenerator json) throws IOException {
+    void json(JsonGenerator json) {
         OutcomeJson.text(json, "refusal", refusal);
         if (start.isPresent()) {
             start.get().json(json);
         }
         if (!doubts.isEmpty()) {
-            json.writeArrayFieldStart("doubts");
+            json.writeArrayPropertyStart("doubts");
             for (Finding doubt : doubts) {
                 pair(json, "rule", doubt.rule(), "message", doubt.message());
             }
@@ -131,7 +130,7 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
             OutcomeJson.texts(json, "unmanaged", unmanaged);
         }
         if (!gaps.isEmpty()) {
-            json.writeArrayFieldStart("assumed");
+            json.writeArrayPropertyStart("assumed");
             for (Gap gap : gaps) {
                 pair(json, "option", gap.option(), "taken", gap.taken());
             }
@@ -139,10 +138,10 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
         }
     }
 
-    private static void pair(JsonGenerator json, String name, String value, String otherName, String otherValue) throws IOException {
+    private static void pair(JsonGenerator json, String name, String value, String otherName, String otherValue) {
         json.writeStartObject();
-        json.writeStringField(name, value);
-        json.writeStringField(otherName, otherValue);
+        json.writeStringProperty(name, value);
+        json.writeStringProperty(otherName, otherValue);
         json.writeEndObject();
     }
 }

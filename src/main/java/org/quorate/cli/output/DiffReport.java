@@ -1,8 +1,6 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,7 @@ import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.text.Identifiers;
+import tools.jackson.core.JsonGenerator;
 
 /// What a comparison has found, for people and for programs.
 public final class DiffReport {
@@ -61,12 +60,12 @@ public final class DiffReport {
         return change.kind() == Kind.CHANGED ? sign + " " + text : text;
     }
 
-    public String json() throws IOException {
+    public String json() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         Json.write(new LfPrintStream(text), json -> {
             json.writeStartObject();
-            json.writeBooleanField("same", comparison.isSame());
-            json.writeNumberField("elsewhere", comparison.elsewhere());
+            json.writeBooleanProperty("same", comparison.isSame());
+            json.writeNumberProperty("elsewhere", comparison.elsewhere());
             list(json, "changes", comparison.changes(), this::change);
             list(json, "kept", comparison.keptSettings(), DiffReport::setting);
             list(json, "besides", comparison.paperwork(), this::change);
@@ -82,11 +81,11 @@ public final class DiffReport {
     }
 
     private interface Writing<T> {
-        void write(JsonGenerator json, T value) throws IOException;
+        void write(JsonGenerator json, T value);
     }
 
-    private static <T> void list(JsonGenerator json, String name, List<T> values, Writing<T> each) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static <T> void list(JsonGenerator json, String name, List<T> values, Writing<T> each) {
+        json.writeArrayPropertyStart(name);
         for (T value : values) {
             json.writeStartObject();
             each.write(json, value);
@@ -95,21 +94,21 @@ public final class DiffReport {
         json.writeEndArray();
     }
 
-    private void change(JsonGenerator json, ObjectChange change) throws IOException {
-        json.writeStringField("object", change.title());
-        json.writeStringField("id", change.element().map(ElementId::value).orElse(null));
-        json.writeStringField("kind", Identifiers.of(change.kind()));
-        json.writeStringField("part", Identifiers.of(change.part()));
+    private void change(JsonGenerator json, ObjectChange change) {
+        json.writeStringProperty("object", change.title());
+        json.writeStringProperty("id", change.element().map(ElementId::value).orElse(null));
+        json.writeStringProperty("kind", Identifiers.of(change.kind()));
+        json.writeStringProperty("part", Identifiers.of(change.part()));
         list(json, "values", change.values(), (into, value) -> {
-            into.writeStringField("name", value.name());
-            into.writeStringField("before", value.before().orElse(null));
-            into.writeStringField("after", value.after().orElse(null));
+            into.writeStringProperty("name", value.name());
+            into.writeStringProperty("before", value.before().orElse(null));
+            into.writeStringProperty("after", value.after().orElse(null));
         });
     }
 
-    private static void setting(JsonGenerator json, OperatorSetting setting) throws IOException {
-        json.writeStringField("setting", setting.description());
-        json.writeStringField("endWith", setting.command());
+    private static void setting(JsonGenerator json, OperatorSetting setting) {
+        json.writeStringProperty("setting", setting.description());
+        json.writeStringProperty("endWith", setting.command());
     }
 
     /// The values of `action` are released, so reloads have a list of their own, and a live migration is a `move`.
@@ -117,31 +116,31 @@ public final class DiffReport {
         return comparison.moves().stream().filter(move -> (move.kind() == ResourceMove.Kind.RELOAD) == reloads).toList();
     }
 
-    private static void reload(JsonGenerator json, ResourceMove reload) throws IOException {
-        json.writeStringField("resource", reload.resource());
+    private static void reload(JsonGenerator json, ResourceMove reload) {
+        json.writeStringProperty("resource", reload.resource());
         OutcomeJson.texts(json, "nodes", reload.to());
     }
 
-    private static void move(JsonGenerator json, ResourceMove move) throws IOException {
-        json.writeStringField("resource", move.resource());
-        json.writeStringField("action", Identifiers.of(move.kind() == ResourceMove.Kind.MIGRATE ? ResourceMove.Kind.MOVE : move.kind()));
-        json.writeBooleanField("interrupts", move.interrupts());
+    private static void move(JsonGenerator json, ResourceMove move) {
+        json.writeStringProperty("resource", move.resource());
+        json.writeStringProperty("action", Identifiers.of(move.kind() == ResourceMove.Kind.MIGRATE ? ResourceMove.Kind.MOVE : move.kind()));
+        json.writeBooleanProperty("interrupts", move.interrupts());
         OutcomeJson.texts(json, "from", move.from());
         OutcomeJson.texts(json, "to", move.to());
-        json.writeStringField("after", move.why().orElse(null));
+        json.writeStringProperty("after", move.why().orElse(null));
     }
 
-    private void consequence(JsonGenerator json, Consequence consequence) throws IOException {
-        json.writeStringField("topic", consequence.topic());
-        json.writeStringField("severity", consequence.severity().map(Severity::word).orElse("gain"));
-        json.writeStringField("before", Optional.of(consequence.before()).filter(text -> !text.isEmpty()).orElse(null));
-        json.writeStringField("now", Optional.of(consequence.now()).filter(text -> !text.isEmpty()).orElse(null));
+    private void consequence(JsonGenerator json, Consequence consequence) {
+        json.writeStringProperty("topic", consequence.topic());
+        json.writeStringProperty("severity", consequence.severity().map(Severity::word).orElse("gain"));
+        json.writeStringProperty("before", Optional.of(consequence.before()).filter(text -> !text.isEmpty()).orElse(null));
+        json.writeStringProperty("now", Optional.of(consequence.now()).filter(text -> !text.isEmpty()).orElse(null));
         OutcomeJson.texts(json, "because", reasons.getOrDefault(consequence, List.of()).stream().map(ObjectChange::title).toList());
     }
 
-    private static void hazard(JsonGenerator json, Hazard hazard) throws IOException {
-        json.writeStringField("what", hazard.what());
-        json.writeStringField("instead", hazard.instead().isEmpty() ? null : hazard.instead());
+    private static void hazard(JsonGenerator json, Hazard hazard) {
+        json.writeStringProperty("what", hazard.what());
+        json.writeStringProperty("instead", hazard.instead().isEmpty() ? null : hazard.instead());
         OutcomeJson.texts(json, "nodes", hazard.nodes());
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
+import tools.jackson.core.JsonGenerator;
 
 /// The fencing matrix, for people and for programs.
 final class FencingReport {
@@ -135,16 +134,16 @@ final class FencingReport {
         return way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
     }
 
-    void json(JsonGenerator json) throws IOException {
+    void json(JsonGenerator json) {
         for (FencingMatrix.Row row : matrix.rows()) {
             json.writeStartObject();
-            json.writeStringField("node", row.node().name());
-            json.writeStringField("kind", row.node().kind().term());
+            json.writeStringProperty("node", row.node().name());
+            json.writeStringProperty("kind", row.node().kind().term());
             verdict(json, verdictOf(row));
             switch (row) {
                 case FencingMatrix.ByDevice byDevice -> ways(json, byDevice.ways());
                 case FencingMatrix.WithHost withHost -> {
-                    json.writeStringField("vm", withHost.vm());
+                    json.writeStringProperty("vm", withHost.vm());
                     OutcomeJson.texts(json, "hosts", withHost.hosts().stream().map(host -> host.node().name()).toList());
                 }
             }
@@ -152,11 +151,11 @@ final class FencingReport {
         }
     }
 
-    private static void ways(JsonGenerator json, List<FencingMatrix.Way> ways) throws IOException {
-        json.writeArrayFieldStart("ways");
+    private static void ways(JsonGenerator json, List<FencingMatrix.Way> ways) {
+        json.writeArrayPropertyStart("ways");
         for (FencingMatrix.Way way : ways) {
             json.writeStartObject();
-            json.writeStringField("level", way.level().map(FencingLevel::index).orElse(""));
+            json.writeStringProperty("level", way.level().map(FencingLevel::index).orElse(""));
             OutcomeJson.texts(json, "devices", way.cells().stream().map(FencingMatrix.Cell::device).toList());
             verdict(json, way.verdict());
             json.writeEndObject();
@@ -164,8 +163,8 @@ final class FencingReport {
         json.writeEndArray();
     }
 
-    private static void verdict(JsonGenerator json, Verdict verdict) throws IOException {
-        json.writeStringField("verdict", verdict.kind().term());
+    private static void verdict(JsonGenerator json, Verdict verdict) {
+        json.writeStringProperty("verdict", verdict.kind().term());
         OutcomeJson.texts(json, "reasons", verdict.reasons().stream().map(Verdict.Reason::text).toList());
         OutcomeJson.texts(json, "causes", verdict.reasons().stream().map(reason -> Identifiers.of(reason.cause())).toList());
     }

@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Part;
@@ -15,6 +13,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.whatif.impact.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
+import tools.jackson.core.JsonGenerator;
 
 /// Writes `goals[]`: one entry for each service and required kind of failure, and for each saved scenario.
 final class GoalsJson {
@@ -22,8 +21,8 @@ final class GoalsJson {
     private GoalsJson() {
     }
 
-    static void write(JsonGenerator json, List<Checked> designs) throws IOException {
-        json.writeArrayFieldStart("goals");
+    static void write(JsonGenerator json, List<Checked> designs) {
+        json.writeArrayPropertyStart("goals");
         for (Checked design : designs) {
             for (GoalCell cell : design.goals().required()) {
                 JsonReport.start(json, design, designs.size() > 1);
@@ -40,11 +39,11 @@ final class GoalsJson {
     }
 
     /// Writes `restarts[]`, unless the matrix has no columns.
-    static void writeRestarts(JsonGenerator json, GoalMatrix matrix) throws IOException {
+    static void writeRestarts(JsonGenerator json, GoalMatrix matrix) {
         if (matrix.columns().isEmpty()) {
             return;
         }
-        json.writeArrayFieldStart("restarts");
+        json.writeArrayPropertyStart("restarts");
         for (GoalCell cell : matrix.cells().stream().filter(each -> FailureKind.RESTARTS.contains(each.kind())).toList()) {
             json.writeStartObject();
             cell(json, cell);
@@ -53,27 +52,27 @@ final class GoalsJson {
         json.writeEndArray();
     }
 
-    private static void cell(JsonGenerator json, GoalCell cell) throws IOException {
-        json.writeStringField("service", cell.service().name());
-        json.writeStringField("kind", cell.kind().word());
-        json.writeStringField("verdict", cell.verdict().map(GoalVerdict::word).orElse(null));
-        json.writeStringField("failure", cell.worst().map(trial -> trial.failure().name()).orElse(null));
+    private static void cell(JsonGenerator json, GoalCell cell) {
+        json.writeStringProperty("service", cell.service().name());
+        json.writeStringProperty("kind", cell.kind().word());
+        json.writeStringProperty("verdict", cell.verdict().map(GoalVerdict::word).orElse(null));
+        json.writeStringProperty("failure", cell.worst().map(trial -> trial.failure().name()).orElse(null));
         JsonReport.number(json, "downtime", downtime(cell));
         OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
         JsonReport.number(json, "tightMargin", cell.tightMargin().map(margin -> (int) margin.seconds()));
-        json.writeBooleanField("mayLoseData", cell.mayLoseData());
+        json.writeBooleanProperty("mayLoseData", cell.mayLoseData());
         if (FailureKind.RESTARTS.contains(cell.kind())) {
             OutcomeJson.texts(json, "manualSteps", cell.manualSteps());
         }
-        json.writeStringField("missing", cell.gap().map(GoalGap::text).orElse(null));
-        json.writeStringField("finding", cell.finding().map(each -> each.id().rule()).orElse(null));
-        json.writeArrayFieldStart("conditions");
+        json.writeStringProperty("missing", cell.gap().map(GoalGap::text).orElse(null));
+        json.writeStringProperty("finding", cell.finding().map(each -> each.id().rule()).orElse(null));
+        json.writeArrayPropertyStart("conditions");
         for (Assumption condition : cell.conditions()) {
             json.writeStartObject();
-            json.writeStringField("object", condition.name() + condition.part().map(Part::suffix).orElse(""));
-            json.writeStringField("fact", condition.fact().word());
-            json.writeStringField("condition", condition.condition());
-            json.writeBooleanField("accepted", !condition.isOpen());
+            json.writeStringProperty("object", condition.name() + condition.part().map(Part::suffix).orElse(""));
+            json.writeStringProperty("fact", condition.fact().word());
+            json.writeStringProperty("condition", condition.condition());
+            json.writeBooleanProperty("accepted", !condition.isOpen());
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -89,12 +88,12 @@ final class GoalsJson {
         return Optional.of((int) Math.min(time.map(Downtime::seconds).orElse(0L), Integer.MAX_VALUE));
     }
 
-    private static void scenario(JsonGenerator json, ScenarioVerdict result) throws IOException {
-        json.writeNullField("service");
-        json.writeStringField("kind", "scenario");
-        json.writeStringField("verdict", result.verdict().word());
-        json.writeStringField("failure", result.scenario().name());
-        json.writeNullField("downtime");
+    private static void scenario(JsonGenerator json, ScenarioVerdict result) {
+        json.writeNullProperty("service");
+        json.writeStringProperty("kind", "scenario");
+        json.writeStringProperty("verdict", result.verdict().word());
+        json.writeStringProperty("failure", result.scenario().name());
+        json.writeNullProperty("downtime");
         OutcomeJson.texts(json, "replay", List.of("--scenario", result.scenario().name()));
     }
 }

@@ -1,11 +1,10 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.Locale;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.HeadroomText;
 import org.quorate.text.Identifiers;
+import tools.jackson.core.JsonGenerator;
 
 /// Prints how many more guests fit.
 record HeadroomReport(Headroom headroom) {
@@ -28,27 +27,27 @@ record HeadroomReport(Headroom headroom) {
         table.print(out);
     }
 
-    void json(JsonGenerator json) throws IOException {
+    void json(JsonGenerator json) {
         json.writeStartObject();
-        json.writeNumberField("guestMemory", headroom.size().memory());
-        json.writeNumberField("guestCpus", headroom.size().cpus());
-        json.writeStringField("limit", headroom.rows().isEmpty() ? null : headroom.limit());
-        json.writeBooleanField("enforced", headroom.heeded() && headroom.byUtilization());
+        json.writeNumberProperty("guestMemory", headroom.size().memory());
+        json.writeNumberProperty("guestCpus", headroom.size().cpus());
+        json.writeStringProperty("limit", headroom.rows().isEmpty() ? null : headroom.limit());
+        json.writeBooleanProperty("enforced", headroom.heeded() && headroom.byUtilization());
         OutcomeJson.texts(json, "unsizedGuests", headroom.unsizedGuests());
         OutcomeJson.texts(json, "unsizedNodes", headroom.unsizedNodes());
-        json.writeArrayFieldStart("situations");
+        json.writeArrayPropertyStart("situations");
         for (Headroom.Row row : headroom.rows()) {
             json.writeStartObject();
-            json.writeStringField("loss", row.loss().kind().id());
-            json.writeNumberField("count", row.loss().count());
-            json.writeBooleanField("goal", row.goal());
+            json.writeStringProperty("loss", row.loss().kind().id());
+            json.writeNumberProperty("count", row.loss().count());
+            json.writeBooleanProperty("goal", row.goal());
             OutcomeJson.texts(json, "worst", row.worst().failed());
-            json.writeNumberField("room", row.room());
-            json.writeStringField("accuracy", Identifiers.of(row.accuracy()));
-            json.writeNumberField("needed", row.needed());
-            json.writeNumberField("offered", row.offered());
+            json.writeNumberProperty("room", row.room());
+            json.writeStringProperty("accuracy", Identifiers.of(row.accuracy()));
+            json.writeNumberProperty("needed", row.needed());
+            json.writeNumberProperty("offered", row.offered());
             OutcomeJson.texts(json, "stopped", row.stopped());
-            json.writeStringField("obstacle", row.obstacle().map(Identifiers::of).orElse(null));
+            json.writeStringProperty("obstacle", row.obstacle().map(Identifiers::of).orElse(null));
             json.writeEndObject();
         }
         json.writeEndArray();

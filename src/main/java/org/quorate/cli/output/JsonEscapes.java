@@ -1,9 +1,9 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
 
 /// Writes what could steer a terminal as `\u009b`: JSON allows it as it is, but people look at JSON, too.
 final class JsonEscapes extends CharacterEscapes {

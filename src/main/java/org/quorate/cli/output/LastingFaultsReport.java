@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +13,7 @@ import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
+import tools.jackson.core.JsonGenerator;
 
 /// Prints the faults that last, for people and for programs.
 record LastingFaultsReport(LastingFaults faults) {
@@ -98,31 +97,31 @@ record LastingFaultsReport(LastingFaults faults) {
                 : "%s; up to %s can stay down.".formatted(start, Count.of(down, "other service"));
     }
 
-    void json(JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart("lastingFaults");
-        json.writeArrayFieldStart("starts");
+    void json(JsonGenerator json) {
+        json.writeObjectPropertyStart("lastingFaults");
+        json.writeArrayPropertyStart("starts");
         for (FailedStart start : faults.starts()) {
             json.writeStartObject();
-            json.writeStringField("resource", start.resource());
-            json.writeStringField("node", start.node());
+            json.writeStringProperty("resource", start.resource());
+            json.writeStringProperty("node", start.node());
             others(json, start.others());
             json.writeEndObject();
         }
         json.writeEndArray();
-        json.writeArrayFieldStart("stops");
+        json.writeArrayPropertyStart("stops");
         for (FailedStops stops : faults.stops()) {
             json.writeStartObject();
-            json.writeStringField("nodeKind", stops.nodeKind().name().toLowerCase(Locale.ROOT));
+            json.writeStringProperty("nodeKind", stops.nodeKind().name().toLowerCase(Locale.ROOT));
             OutcomeJson.texts(json, "responses", stops.responses().stream().map(StopResponse::word).toList());
             others(json, stops.others());
-            json.writeNumberField("mostServices", stops.most());
+            json.writeNumberProperty("mostServices", stops.most());
             json.writeEndObject();
         }
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private static void others(JsonGenerator json, OtherServices others) throws IOException {
+    private static void others(JsonGenerator json, OtherServices others) {
         OutcomeJson.texts(json, "stopped", others.stopped());
         OutcomeJson.texts(json, "interrupted", others.interrupted());
     }

@@ -1,6 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Score;
 import org.quorate.lesson.Step;
 import org.quorate.model.Design;
+import tools.jackson.core.JsonGenerator;
 
 /// For programs.
 record LearnJson(PrintStream out) implements LearnReport {
@@ -28,32 +28,32 @@ record LearnJson(PrintStream out) implements LearnReport {
             for (int i = 0; i < read.size(); i++) {
                 json.writeStartObject();
                 head(json, lessons.get(i), read.get(i));
-                json.writeBooleanField("solved", solved.contains(lessons.get(i).name()));
+                json.writeBooleanProperty("solved", solved.contains(lessons.get(i).name()));
                 json.writeEndObject();
             }
             json.writeEndArray();
         });
     }
 
-    private static void head(JsonGenerator json, LessonFolder folder, Lesson lesson) throws IOException {
-        json.writeStringField("name", folder.name());
-        json.writeStringField("lesson", lesson.title());
-        json.writeNumberField("minutes", lesson.minutes());
-        json.writeStringField("learn", lesson.learn());
+    private static void head(JsonGenerator json, LessonFolder folder, Lesson lesson) {
+        json.writeStringProperty("name", folder.name());
+        json.writeStringProperty("lesson", lesson.title());
+        json.writeNumberProperty("minutes", lesson.minutes());
+        json.writeStringProperty("learn", lesson.learn());
     }
 
     @Override
-    public void task(LessonFolder folder, Lesson lesson) throws IOException {
+    public void task(LessonFolder folder, Lesson lesson) {
         Json.write(out, json -> {
             json.writeStartObject();
             head(json, folder, lesson);
-            json.writeArrayFieldStart("steps");
+            json.writeArrayPropertyStart("steps");
             for (Step step : lesson.steps()) {
                 json.writeStartObject();
                 switch (step) {
-                    case Step.Read read -> json.writeStringField("read", read.text());
-                    case Step.Ask ask -> json.writeStringField("ask", ask.question());
-                    case Step.Solve solve -> json.writeStringField("solve", solve.text());
+                    case Step.Read read -> json.writeStringProperty("read", read.text());
+                    case Step.Ask ask -> json.writeStringProperty("ask", ask.question());
+                    case Step.Solve solve -> json.writeStringProperty("solve", solve.text());
                 }
                 json.writeEndObject();
             }
@@ -63,25 +63,25 @@ record LearnJson(PrintStream out) implements LearnReport {
     }
 
     @Override
-    public void score(Lesson lesson, Design start, Scored design) throws IOException {
+    public void score(Lesson lesson, Design start, Scored design) {
         Json.write(out, json -> scored(json, lesson, design));
     }
 
     @Override
-    public void table(Lesson lesson, List<Scored> designs) throws IOException {
+    public void table(Lesson lesson, List<Scored> designs) {
         Json.write(out, json -> {
             json.writeStartObject();
-            json.writeStringField("lesson", lesson.title());
-            json.writeArrayFieldStart("designs");
+            json.writeStringProperty("lesson", lesson.title());
+            json.writeArrayPropertyStart("designs");
             for (Scored each : designs) {
                 scored(json, lesson, each);
             }
             json.writeEndArray();
-            json.writeArrayFieldStart("missed");
+            json.writeArrayPropertyStart("missed");
             for (Missed missed : Missed.of(designs)) {
                 json.writeStartObject();
-                json.writeStringField("goal", missed.goal());
-                json.writeNumberField("times", missed.times());
+                json.writeStringProperty("goal", missed.goal());
+                json.writeNumberProperty("times", missed.times());
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -89,27 +89,27 @@ record LearnJson(PrintStream out) implements LearnReport {
         });
     }
 
-    private static void scored(JsonGenerator json, Lesson lesson, Scored design) throws IOException {
+    private static void scored(JsonGenerator json, Lesson lesson, Scored design) {
         json.writeStartObject();
-        json.writeStringField("lesson", lesson.title());
-        json.writeStringField("design", design.file());
-        json.writeBooleanField("solved", design.isSolved());
+        json.writeStringProperty("lesson", lesson.title());
+        json.writeStringProperty("design", design.file());
+        json.writeBooleanProperty("solved", design.isSolved());
         if (design.score().isPresent()) {
             Score score = design.score().get();
-            json.writeNumberField("points", score.points());
-            json.writeNumberField("of", score.of());
-            json.writeNumberField("changes", score.changes());
-            json.writeArrayFieldStart("goals");
+            json.writeNumberProperty("points", score.points());
+            json.writeNumberProperty("of", score.of());
+            json.writeNumberProperty("changes", score.changes());
+            json.writeArrayPropertyStart("goals");
             for (Goal goal : score.goals()) {
                 json.writeStartObject();
-                json.writeStringField("goal", goal.text());
-                json.writeBooleanField("met", goal.isMet());
-                json.writeStringField("actual", goal.actual().orElse(null));
+                json.writeStringProperty("goal", goal.text());
+                json.writeBooleanProperty("met", goal.isMet());
+                json.writeStringProperty("actual", goal.actual().orElse(null));
                 json.writeEndObject();
             }
             json.writeEndArray();
         } else {
-            json.writeStringField("trouble", design.trouble());
+            json.writeStringProperty("trouble", design.trouble());
         }
         json.writeEndObject();
     }

@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +24,7 @@ import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Identifiers;
+import tools.jackson.core.JsonGenerator;
 
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
 public final class OutcomeJson {
@@ -41,7 +40,7 @@ public final class OutcomeJson {
     }
 
     /// @param why the explanation that `--why` asks for
-    public void write(ScenarioRun run, Optional<Explanation> why, PrintStream out) throws IOException {
+    public void write(ScenarioRun run, Optional<Explanation> why, PrintStream out) {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);
@@ -50,7 +49,7 @@ public final class OutcomeJson {
             }
             outcome(json, run.outcomes().getLast());
             if (run.outcomes().size() > 1) {
-                json.writeArrayFieldStart("steps");
+                json.writeArrayPropertyStart("steps");
                 for (Outcome outcome : run.outcomes()) {
                     json.writeStartObject();
                     outcome(json, outcome);
@@ -59,13 +58,13 @@ public final class OutcomeJson {
                 json.writeEndArray();
             }
             if (!run.scenario().name().isEmpty()) {
-                json.writeStringField("scenario", run.scenario().name());
-                json.writeArrayFieldStart("expected");
+                json.writeStringProperty("scenario", run.scenario().name());
+                json.writeArrayPropertyStart("expected");
                 for (ScenarioRun.Check check : run.checks()) {
                     json.writeStartObject();
-                    json.writeStringField("expected", check.expected());
-                    json.writeBooleanField("met", check.isMet());
-                    json.writeBooleanField("unknown", check.isUnknown());
+                    json.writeStringProperty("expected", check.expected());
+                    json.writeBooleanProperty("met", check.isMet());
+                    json.writeBooleanProperty("unknown", check.isUnknown());
                     text(json, "actual", check.actual());
                     json.writeEndObject();
                 }
@@ -75,12 +74,12 @@ public final class OutcomeJson {
         });
     }
 
-    private void outcome(JsonGenerator json, Outcome outcome) throws IOException {
+    private void outcome(JsonGenerator json, Outcome outcome) {
         texts(json, "failed", outcome.events().stream().map(words::of).toList());
-        json.writeArrayFieldStart("dead");
+        json.writeArrayPropertyStart("dead");
         for (Death death : outcome.dead()) {
             json.writeStartObject();
-            json.writeStringField("name", words.of(death.part()));
+            json.writeStringProperty("name", words.of(death.part()));
             text(json, "because", death.cause().map(words::of));
             json.writeEndObject();
         }
@@ -88,7 +87,7 @@ public final class OutcomeJson {
         partitions(json, outcome);
         fenced(json, outcome);
         fencedGuests(json, outcome);
-        json.writeObjectFieldStart("placement");
+        json.writeObjectPropertyStart("placement");
         for (Fate fate : outcome.fates()) {
             text(json, fate.instance(), fate.to());
         }
@@ -100,75 +99,75 @@ public final class OutcomeJson {
         texts(json, "warnings", outcome.warnings().stream().map(Warning::text).toList());
         texts(json, "warningReasons", outcome.warnings().stream().map(Warning::word).toList());
         timeline(json, outcome);
-        json.writeStringField("engine", outcome.engine());
+        json.writeStringProperty("engine", outcome.engine());
         if (outcome.loopsEstimated()) {
-            json.writeBooleanField("loopsEstimated", true);
+            json.writeBooleanProperty("loopsEstimated", true);
         }
     }
 
-    private static void partitions(JsonGenerator json, Outcome outcome) throws IOException {
-        json.writeArrayFieldStart("partitions");
+    private static void partitions(JsonGenerator json, Outcome outcome) {
+        json.writeArrayPropertyStart("partitions");
         for (PartitionOutcome partition : outcome.partitions()) {
             json.writeStartObject();
             texts(json, "nodes", partition.nodes());
-            json.writeNumberField("votes", partition.votes());
-            json.writeNumberField("quorum", partition.quorum());
-            json.writeBooleanField("quorate", partition.quorate());
-            json.writeBooleanField("acts", partition.acts());
-            json.writeStringField("why", partition.reason().text());
-            json.writeStringField("reason", Identifiers.of(partition.reason().key()));
+            json.writeNumberProperty("votes", partition.votes());
+            json.writeNumberProperty("quorum", partition.quorum());
+            json.writeBooleanProperty("quorate", partition.quorate());
+            json.writeBooleanProperty("acts", partition.acts());
+            json.writeStringProperty("why", partition.reason().text());
+            json.writeStringProperty("reason", Identifiers.of(partition.reason().key()));
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
-    private static void fenced(JsonGenerator json, Outcome outcome) throws IOException {
-        json.writeArrayFieldStart("fenced");
+    private static void fenced(JsonGenerator json, Outcome outcome) {
+        json.writeArrayPropertyStart("fenced");
         for (FencingOutcome fencing : outcome.fenced()) {
             json.writeStartObject();
-            json.writeStringField("node", fencing.node());
+            json.writeStringProperty("node", fencing.node());
             text(json, "by", fencing.by());
             if (fencing.level().isPresent()) {
-                json.writeNumberField("level", fencing.level().get());
+                json.writeNumberProperty("level", fencing.level().get());
             } else {
-                json.writeNullField("level");
+                json.writeNullProperty("level");
             }
             texts(json, "devices", fencing.devices());
-            json.writeBooleanField("possible", fencing.possible());
-            json.writeStringField("why", fencing.why());
-            json.writeStringField("reason", fencing.reason().word());
+            json.writeBooleanProperty("possible", fencing.possible());
+            json.writeStringProperty("why", fencing.why());
+            json.writeStringProperty("reason", fencing.reason().word());
             texts(json, "triedReasons", fencing.attempts().stream().map(attempt -> attempt.reason().word()).toList());
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
-    private static void fencedGuests(JsonGenerator json, Outcome outcome) throws IOException {
-        json.writeArrayFieldStart("fencedGuests");
+    private static void fencedGuests(JsonGenerator json, Outcome outcome) {
+        json.writeArrayPropertyStart("fencedGuests");
         for (GuestFencing guest : outcome.fencedGuests()) {
             json.writeStartObject();
-            json.writeStringField("node", guest.node());
-            json.writeStringField("resource", guest.container());
-            json.writeStringField("host", guest.host());
-            json.writeBooleanField("possible", guest.isPossible());
-            json.writeStringField("method", Identifiers.of(guest.method()));
+            json.writeStringProperty("node", guest.node());
+            json.writeStringProperty("resource", guest.container());
+            json.writeStringProperty("host", guest.host());
+            json.writeBooleanProperty("possible", guest.isPossible());
+            json.writeStringProperty("method", Identifiers.of(guest.method()));
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
     /// what changes, and why
-    private void resources(JsonGenerator json, Outcome outcome) throws IOException {
+    private void resources(JsonGenerator json, Outcome outcome) {
         FateReasons reasons = FateReasons.of(facts, outcome);
-        json.writeArrayFieldStart("resources");
+        json.writeArrayPropertyStart("resources");
         for (Fate fate : outcome.fates()) {
             if (fate.turn() != Turn.KEPT) {
                 json.writeStartObject();
-                json.writeStringField("resource", fate.instance());
+                json.writeStringProperty("resource", fate.instance());
                 text(json, "from", fate.from());
                 text(json, "to", fate.to());
-                json.writeStringField("turn", fate.turn().name().toLowerCase(Locale.ROOT));
-                json.writeStringField("why", reasons.text(fate));
+                json.writeStringProperty("turn", fate.turn().name().toLowerCase(Locale.ROOT));
+                json.writeStringProperty("why", reasons.text(fate));
                 text(json, "reason", fate.reason().map(FateReason::word));
                 json.writeEndObject();
             }
@@ -176,47 +175,47 @@ public final class OutcomeJson {
         json.writeEndArray();
     }
 
-    private static void timeline(JsonGenerator json, Outcome outcome) throws IOException {
-        json.writeArrayFieldStart("timeline");
+    private static void timeline(JsonGenerator json, Outcome outcome) {
+        json.writeArrayPropertyStart("timeline");
         for (TimelineStep step : outcome.timeline()) {
             json.writeStartObject();
-            json.writeStringField("kind", step.kind().name().toLowerCase(Locale.ROOT));
-            json.writeStringField("lane", step.lane().title());
-            json.writeStringField("label", step.label());
-            json.writeStringField("ending", step.ending().name().toLowerCase(Locale.ROOT).replace('_', ' '));
-            json.writeNumberField("begin", step.begin() / 1000.0);
-            json.writeNumberField("typical", step.typical() / 1000.0);
-            json.writeNumberField("bound", step.bound() / 1000.0);
-            json.writeStringField("text", step.text());
-            json.writeStringField("origin", step.origin());
+            json.writeStringProperty("kind", step.kind().name().toLowerCase(Locale.ROOT));
+            json.writeStringProperty("lane", step.lane().title());
+            json.writeStringProperty("label", step.label());
+            json.writeStringProperty("ending", step.ending().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            json.writeNumberProperty("begin", step.begin() / 1000.0);
+            json.writeNumberProperty("typical", step.typical() / 1000.0);
+            json.writeNumberProperty("bound", step.bound() / 1000.0);
+            json.writeStringProperty("text", step.text());
+            json.writeStringProperty("origin", step.origin());
             json.writeEndObject();
         }
         json.writeEndArray();
     }
 
-    static void texts(JsonGenerator json, String name, Collection<String> texts) throws IOException {
-        json.writeArrayFieldStart(name);
+    static void texts(JsonGenerator json, String name, Collection<String> texts) {
+        json.writeArrayPropertyStart(name);
         for (String text : List.copyOf(texts)) {
             json.writeString(text);
         }
         json.writeEndArray();
     }
 
-    static void text(JsonGenerator json, String name, Optional<String> text) throws IOException {
+    static void text(JsonGenerator json, String name, Optional<String> text) {
         if (text.isPresent()) {
-            json.writeStringField(name, text.get());
+            json.writeStringProperty(name, text.get());
         } else {
-            json.writeNullField(name);
+            json.writeNullProperty(name);
         }
     }
 
     /// @param reasons by resource
-    static void unavailable(JsonGenerator json, Map<String, String> reasons) throws IOException {
-        json.writeArrayFieldStart("unavailable");
+    static void unavailable(JsonGenerator json, Map<String, String> reasons) {
+        json.writeArrayPropertyStart("unavailable");
         for (Map.Entry<String, String> each : reasons.entrySet()) {
             json.writeStartObject();
-            json.writeStringField("resource", each.getKey());
-            json.writeStringField("reason", each.getValue());
+            json.writeStringProperty("resource", each.getKey());
+            json.writeStringProperty("reason", each.getValue());
             json.writeEndObject();
         }
         json.writeEndArray();

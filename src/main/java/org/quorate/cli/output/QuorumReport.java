@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,6 +9,7 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
 import org.quorate.text.Titles;
+import tools.jackson.core.JsonGenerator;
 
 /// The quorum table, for people and for programs.
 final class QuorumReport {
@@ -52,29 +51,29 @@ final class QuorumReport {
         text.print(out);
     }
 
-    void json(JsonGenerator json) throws IOException {
-        json.writeNumberField("nodeVotes", votes.nodeVotes());
-        json.writeNumberField("deviceVotes", votes.device());
-        json.writeNumberField("expected", votes.expected());
-        json.writeNumberField("quorum", votes.quorum());
+    void json(JsonGenerator json) {
+        json.writeNumberProperty("nodeVotes", votes.nodeVotes());
+        json.writeNumberProperty("deviceVotes", votes.device());
+        json.writeNumberProperty("expected", votes.expected());
+        json.writeNumberProperty("quorum", votes.quorum());
         if (table.tolerated().isPresent()) {
-            json.writeNumberField("tolerated", table.tolerated().getAsInt());
+            json.writeNumberProperty("tolerated", table.tolerated().getAsInt());
         } else {
-            json.writeNullField("tolerated");
+            json.writeNullProperty("tolerated");
         }
         rows(json, "byCount", table.byCount());
         rows(json, "byLoss", table.byLoss());
     }
 
-    private static void rows(JsonGenerator json, String name, List<QuorumTable.Row> rows) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void rows(JsonGenerator json, String name, List<QuorumTable.Row> rows) {
+        json.writeArrayPropertyStart(name);
         for (QuorumTable.Row row : rows) {
             json.writeStartObject();
-            json.writeStringField("lost", row.lost());
-            json.writeNumberField("votes", row.left());
-            json.writeBooleanField("quorate", row.quorate());
-            json.writeStringField("why", row.reason());
-            json.writeStringField("reason", row.votes().map(partition -> Identifiers.of(partition.reason().key())).orElse("no-cluster-node"));
+            json.writeStringProperty("lost", row.lost());
+            json.writeNumberProperty("votes", row.left());
+            json.writeBooleanProperty("quorate", row.quorate());
+            json.writeStringProperty("why", row.reason());
+            json.writeStringProperty("reason", row.votes().map(partition -> Identifiers.of(partition.reason().key())).orElse("no-cluster-node"));
             json.writeEndObject();
         }
         json.writeEndArray();

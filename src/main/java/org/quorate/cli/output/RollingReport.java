@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +14,7 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
+import tools.jackson.core.JsonGenerator;
 
 /// A rolling update, for people and for programs.
 public final class RollingReport {
@@ -98,13 +97,13 @@ public final class RollingReport {
                 + (fate.turn() == Turn.MIGRATED ? " (live)" : "");
     }
 
-    public void json(PrintStream out) throws IOException {
+    public void json(PrintStream out) {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);
-            json.writeBooleanField("harmless", update.isHarmless());
+            json.writeBooleanProperty("harmless", update.isHarmless());
             OutcomeJson.texts(json, "cautions", update.cautions());
-            json.writeArrayFieldStart("steps");
+            json.writeArrayPropertyStart("steps");
             for (Step step : update.steps()) {
                 write(json, step);
             }
@@ -113,29 +112,29 @@ public final class RollingReport {
         });
     }
 
-    private static void write(JsonGenerator json, Step step) throws IOException {
+    private static void write(JsonGenerator json, Step step) {
         json.writeStartObject();
-        json.writeStringField("node", step.node().name());
-        json.writeStringField("kind", step.node().kind().name().toLowerCase(Locale.ROOT));
-        json.writeBooleanField("quorate", step.out().isQuorate());
+        json.writeStringProperty("node", step.node().name());
+        json.writeStringProperty("kind", step.node().kind().name().toLowerCase(Locale.ROOT));
+        json.writeBooleanProperty("quorate", step.out().isQuorate());
         OutcomeJson.texts(json, "endsQuorum", step.endsQuorum());
         OutcomeJson.texts(json, "unfenceable", step.unfenceable());
         fates(json, "moved", step.moved());
         fates(json, "promoted", step.promoted());
         fates(json, "stopped", step.stopped());
         fates(json, "movedBack", step.movedBack());
-        json.writeNumberField("seconds", step.out().settled() / 1000.0);
+        json.writeNumberProperty("seconds", step.out().settled() / 1000.0);
         json.writeEndObject();
     }
 
-    private static void fates(JsonGenerator json, String name, List<Fate> fates) throws IOException {
-        json.writeArrayFieldStart(name);
+    private static void fates(JsonGenerator json, String name, List<Fate> fates) {
+        json.writeArrayPropertyStart(name);
         for (Fate fate : fates) {
             json.writeStartObject();
-            json.writeStringField("resource", fate.instance());
-            json.writeStringField("from", fate.from().orElse(null));
-            json.writeStringField("to", fate.to().orElse(null));
-            json.writeStringField("turn", fate.turn().name().toLowerCase(Locale.ROOT));
+            json.writeStringProperty("resource", fate.instance());
+            json.writeStringProperty("from", fate.from().orElse(null));
+            json.writeStringProperty("to", fate.to().orElse(null));
+            json.writeStringProperty("turn", fate.turn().name().toLowerCase(Locale.ROOT));
             json.writeEndObject();
         }
         json.writeEndArray();

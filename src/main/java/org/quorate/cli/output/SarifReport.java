@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,31 +18,32 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ElementId;
 import org.quorate.platform.FileNames;
 import org.quorate.rules.RulePage;
+import tools.jackson.core.JsonGenerator;
 
 /// Findings in SARIF 2.1.0, which code review tools read.
 public final class SarifReport implements CheckReport {
 
     @Override
-    public void write(List<Checked> designs, PrintStream out) throws IOException {
+    public void write(List<Checked> designs, PrintStream out) {
         write(designs, List.of(), out);
     }
 
     @Override
-    public void write(List<Checked> designs, List<UnusableFileException> unusable, PrintStream out) throws IOException {
+    public void write(List<Checked> designs, List<UnusableFileException> unusable, PrintStream out) {
         List<Result> results = results(designs, unusable);
         Json.write(out, json -> {
             json.writeStartObject();
-            json.writeStringField("$schema", "https://json.schemastore.org/sarif-2.1.0.json");
-            json.writeStringField("version", "2.1.0");
-            json.writeArrayFieldStart("runs");
+            json.writeStringProperty("$schema", "https://json.schemastore.org/sarif-2.1.0.json");
+            json.writeStringProperty("version", "2.1.0");
+            json.writeArrayPropertyStart("runs");
             json.writeStartObject();
             tool(json, designs, results);
-            json.writeArrayFieldStart("invocations");
+            json.writeArrayPropertyStart("invocations");
             json.writeStartObject();
-            json.writeBooleanField("executionSuccessful", unusable.isEmpty());
+            json.writeBooleanProperty("executionSuccessful", unusable.isEmpty());
             json.writeEndObject();
             json.writeEndArray();
-            json.writeArrayFieldStart("results");
+            json.writeArrayPropertyStart("results");
             Map<String, Integer> occurrences = new HashMap<>();
             for (Result result : results) {
                 String hash = hash(result.rule() + "\n" + result.identity());
@@ -85,21 +84,21 @@ public final class SarifReport implements CheckReport {
         return results;
     }
 
-    private static void tool(JsonGenerator json, List<Checked> designs, List<Result> results) throws IOException {
+    private static void tool(JsonGenerator json, List<Checked> designs, List<Result> results) {
         Map<String, RulePage> pages = new LinkedHashMap<>();
         designs.forEach(design -> design.rules().pages().forEach(page -> pages.putIfAbsent(page.id(), page)));
-        json.writeObjectFieldStart("tool");
-        json.writeObjectFieldStart("driver");
-        json.writeStringField("name", "Quorate");
-        json.writeStringField("version", Version.text());
-        json.writeArrayFieldStart("rules");
+        json.writeObjectPropertyStart("tool");
+        json.writeObjectPropertyStart("driver");
+        json.writeStringProperty("name", "Quorate");
+        json.writeStringProperty("version", Version.text());
+        json.writeArrayPropertyStart("rules");
         for (RulePage page : pages.values()) {
             json.writeStartObject();
             describe(json, page.id(), page.title(), page.severity());
             text(json, "fullDescription", page.why());
-            json.writeObjectFieldStart("help");
-            json.writeStringField("text", page.fix());
-            json.writeStringField("markdown", page.markdown());
+            json.writeObjectPropertyStart("help");
+            json.writeStringProperty("text", page.fix());
+            json.writeStringProperty("markdown", page.markdown());
             json.writeEndObject();
             json.writeEndObject();
         }
@@ -114,11 +113,11 @@ public final class SarifReport implements CheckReport {
         json.writeEndObject();
     }
 
-    private static void describe(JsonGenerator json, String id, String title, Severity severity) throws IOException {
-        json.writeStringField("id", id);
+    private static void describe(JsonGenerator json, String id, String title, Severity severity) {
+        json.writeStringProperty("id", id);
         text(json, "shortDescription", title);
-        json.writeObjectFieldStart("defaultConfiguration");
-        json.writeStringField("level", level(severity));
+        json.writeObjectPropertyStart("defaultConfiguration");
+        json.writeStringProperty("level", level(severity));
         json.writeEndObject();
     }
 
@@ -134,26 +133,26 @@ public final class SarifReport implements CheckReport {
         return design.places().of(finding).orElseGet(() -> new Location(design.name(), 0, 0));
     }
 
-    private static void result(JsonGenerator json, Result result, String fingerprint) throws IOException {
+    private static void result(JsonGenerator json, Result result, String fingerprint) {
         Location place = result.place();
         json.writeStartObject();
-        json.writeStringField("ruleId", result.rule());
-        json.writeStringField("level", level(result.severity()));
+        json.writeStringProperty("ruleId", result.rule());
+        json.writeStringProperty("level", level(result.severity()));
         text(json, "message", result.message());
-        json.writeObjectFieldStart("partialFingerprints");
-        json.writeStringField("ruleAndObjects/v1", fingerprint);
+        json.writeObjectPropertyStart("partialFingerprints");
+        json.writeStringProperty("ruleAndObjects/v1", fingerprint);
         json.writeEndObject();
-        json.writeArrayFieldStart("locations");
+        json.writeArrayPropertyStart("locations");
         json.writeStartObject();
-        json.writeObjectFieldStart("physicalLocation");
-        json.writeObjectFieldStart("artifactLocation");
-        json.writeStringField("uri", uri(place.file()));
+        json.writeObjectPropertyStart("physicalLocation");
+        json.writeObjectPropertyStart("artifactLocation");
+        json.writeStringProperty("uri", uri(place.file()));
         json.writeEndObject();
         if (place.line() > 0) {
-            json.writeObjectFieldStart("region");
-            json.writeNumberField("startLine", place.line());
+            json.writeObjectPropertyStart("region");
+            json.writeNumberProperty("startLine", place.line());
             if (place.column() > 0) {
-                json.writeNumberField("startColumn", place.column());
+                json.writeNumberProperty("startColumn", place.column());
             }
             json.writeEndObject();
         }
@@ -177,9 +176,9 @@ public final class SarifReport implements CheckReport {
         }
     }
 
-    private static void text(JsonGenerator json, String field, String text) throws IOException {
-        json.writeObjectFieldStart(field);
-        json.writeStringField("text", text);
+    private static void text(JsonGenerator json, String field, String text) {
+        json.writeObjectPropertyStart(field);
+        json.writeStringProperty("text", text);
         json.writeEndObject();
     }
 }

@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.schedule.StartProbes;
@@ -12,6 +10,7 @@ import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
 import org.quorate.simulate.whatif.WhatIf;
+import tools.jackson.core.JsonGenerator;
 
 /// Prints the sizing figures for the cluster state with which a sweep begins.
 record SizingReport(Sizing sizing, FailoverLoad failover) {
@@ -24,42 +23,42 @@ record SizingReport(Sizing sizing, FailoverLoad failover) {
         return sizing.members() == 0 ? List.of() : new SizingText(sizing, failover).sentences();
     }
 
-    void json(JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart("sizing");
-        json.writeNumberField("members", sizing.members());
-        json.writeNumberField("memberLimit", sizing.memberLimit());
-        json.writeObjectField("votes", sizing.votes().map(votes -> votes.nodeVotes() + votes.device()).orElse(null));
+    void json(JsonGenerator json) {
+        json.writeObjectPropertyStart("sizing");
+        json.writeNumberProperty("members", sizing.members());
+        json.writeNumberProperty("memberLimit", sizing.memberLimit());
+        JsonReport.number(json, "votes", sizing.votes().map(votes -> votes.nodeVotes() + votes.device()));
         if (sizing.load().orElse(null) instanceof Sizing.Load(Connections connections, StartProbes probes, CibSize cib)) {
             connections(json, connections);
-            json.writeObjectFieldStart("probes");
-            json.writeNumberField("total", probes.total());
-            json.writeObjectFieldStart("byNode");
+            json.writeObjectPropertyStart("probes");
+            json.writeNumberProperty("total", probes.total());
+            json.writeObjectPropertyStart("byNode");
             for (String node : probes.byNode().keySet()) {
-                json.writeNumberField(node, probes.on(node));
+                json.writeNumberProperty(node, probes.on(node));
             }
             json.writeEndObject();
             json.writeEndObject();
-            json.writeNumberField("estimatedCibBytes", cib.total());
+            json.writeNumberProperty("estimatedCibBytes", cib.total());
         } else {
-            json.writeNullField("connections");
-            json.writeNullField("probes");
-            json.writeNullField("estimatedCibBytes");
+            json.writeNullProperty("connections");
+            json.writeNullProperty("probes");
+            json.writeNullProperty("estimatedCibBytes");
         }
         json.writeEndObject();
     }
 
-    private void connections(JsonGenerator json, Connections connections) throws IOException {
-        json.writeObjectFieldStart("connections");
-        json.writeNumberField("most", connections.most());
-        json.writeObjectField("mostAfterFailure", failover.worst().map(FailoverLoad.Failure::most).orElse(null));
-        json.writeObjectField("worstFailure", failover.worst().map(FailoverLoad.Failure::member).orElse(null));
+    private void connections(JsonGenerator json, Connections connections) {
+        json.writeObjectPropertyStart("connections");
+        json.writeNumberProperty("most", connections.most());
+        JsonReport.number(json, "mostAfterFailure", failover.worst().map(FailoverLoad.Failure::most));
+        OutcomeJson.text(json, "worstFailure", failover.worst().map(FailoverLoad.Failure::member));
         OutcomeJson.texts(json, "notConnected", connections.notConnected().stream().map(Connection::node).toList());
-        json.writeArrayFieldStart("byMember");
+        json.writeArrayPropertyStart("byMember");
         for (String member : connections.members()) {
             json.writeStartObject();
-            json.writeStringField("node", member);
+            json.writeStringProperty("node", member);
             OutcomeJson.texts(json, "holds", connections.heldBy(member).stream().map(Connection::node).toList());
-            json.writeObjectField("mostAfterFailure", failover.peak(member).orElse(null));
+            JsonReport.number(json, "mostAfterFailure", failover.peak(member));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -1,7 +1,5 @@
 package org.quorate.cli.output;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +20,7 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
+import tools.jackson.core.JsonGenerator;
 
 /// What a sweep has found, for people and for programs, after how quorum and fencing stand before anything fails.
 public final class SweepReport {
@@ -88,34 +87,34 @@ public final class SweepReport {
     }
 
     /// @param restarts has the columns for returns and cold starts, if they were requested
-    public void json(SweepResult result, GoalMatrix restarts, PrintStream out) throws IOException {
+    public void json(SweepResult result, GoalMatrix restarts, PrintStream out) {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);
-            json.writeNumberField("tried", result.tried());
-            json.writeNumberField("distinct", result.distinct());
+            json.writeNumberProperty("tried", result.tried());
+            json.writeNumberProperty("distinct", result.distinct());
             if (!returns.isEmpty()) {
-                json.writeArrayFieldStart("returns");
+                json.writeArrayPropertyStart("returns");
                 for (NodeReturn each : returns) {
                     json.writeStartObject();
-                    json.writeStringField("node", each.node());
+                    json.writeStringProperty("node", each.node());
                     OutcomeJson.texts(json, "interrupted", each.interrupted());
                     json.writeEndObject();
                 }
                 json.writeEndArray();
             }
             GoalsJson.writeRestarts(json, restarts);
-            json.writeArrayFieldStart("failures");
+            json.writeArrayPropertyStart("failures");
             for (SweepResult.Failure failure : result.failures()) {
                 json.writeStartObject();
                 OutcomeJson.texts(json, "failed", failure.events().stream().map(words::of).toList());
-                json.writeBooleanField("quorate", failure.quorate());
+                json.writeBooleanProperty("quorate", failure.quorate());
                 OutcomeJson.texts(json, "unfenceable", failure.unfenceable());
                 OutcomeJson.texts(json, "lost", failure.lost());
                 OutcomeJson.unavailable(json, failure.unavailable());
-                json.writeObjectFieldStart("capacityLeft");
+                json.writeObjectPropertyStart("capacityLeft");
                 for (Map.Entry<String, Integer> spare : failure.spare().entrySet()) {
-                    json.writeNumberField(spare.getKey(), spare.getValue());
+                    json.writeNumberProperty(spare.getKey(), spare.getValue());
                 }
                 json.writeEndObject();
                 recovery(json, failure);
@@ -123,39 +122,39 @@ public final class SweepReport {
             }
             json.writeEndArray();
             lasting.json(json);
-            json.writeArrayFieldStart("pinged");
+            json.writeArrayPropertyStart("pinged");
             for (Pinged each : pinged) {
                 json.writeStartObject();
-                json.writeStringField("address", each.address());
+                json.writeStringProperty("address", each.address());
                 OutcomeJson.texts(json, "by", each.by());
                 OutcomeJson.texts(json, "lost", each.lost());
                 OutcomeJson.unavailable(json, each.unavailable());
                 json.writeEndObject();
             }
             json.writeEndArray();
-            json.writeFieldName("headroom");
+            json.writeName("headroom");
             if (headroom.isPresent()) {
                 headroom.get().json(json);
             } else {
                 json.writeNull();
             }
             SweepAssumptions granted = SweepAssumptions.of(facts);
-            json.writeObjectFieldStart("granted");
+            json.writeObjectPropertyStart("granted");
             OutcomeJson.texts(json, "quorum", granted.quorum());
             OutcomeJson.texts(json, "fencing", granted.fencing());
             OutcomeJson.texts(json, "storage", granted.storage());
             OutcomeJson.texts(json, "hosts", granted.hosts());
             json.writeEndObject();
-            json.writeObjectFieldStart("cutSets");
+            json.writeObjectPropertyStart("cutSets");
             sets(json, "quorum", result.quorum());
             byName(json, "fencing", result.fencing());
             byName(json, "service", result.services());
             json.writeEndObject();
-            json.writeObjectFieldStart("quorum");
+            json.writeObjectPropertyStart("quorum");
             quorum.json(json);
             json.writeEndObject();
             sizing.json(json);
-            json.writeArrayFieldStart("fencing");
+            json.writeArrayPropertyStart("fencing");
             fencing.json(json);
             json.writeEndArray();
             json.writeEndObject();
@@ -163,28 +162,28 @@ public final class SweepReport {
     }
 
     /// how long the cluster takes to get over a failure that it gets over
-    private void recovery(JsonGenerator json, SweepResult.Failure failure) throws IOException {
+    private void recovery(JsonGenerator json, SweepResult.Failure failure) {
         if (caveats.refusal().isPresent() || failure.events().size() > 1 || !failure.isHarmless()) {
-            json.writeNullField("recovery");
+            json.writeNullProperty("recovery");
             return;
         }
         RecoveryTimes times = failure.times().orElseThrow();
-        json.writeObjectFieldStart("recovery");
-        json.writeNumberField("typical", times.settled() / 1000.0);
-        json.writeNumberField("bound", times.settledAtLatest() / 1000.0);
+        json.writeObjectPropertyStart("recovery");
+        json.writeNumberProperty("typical", times.settled() / 1000.0);
+        json.writeNumberProperty("bound", times.settledAtLatest() / 1000.0);
         json.writeEndObject();
     }
 
-    private void byName(JsonGenerator json, String name, Map<String, List<List<Event>>> byName) throws IOException {
-        json.writeObjectFieldStart(name);
+    private void byName(JsonGenerator json, String name, Map<String, List<List<Event>>> byName) {
+        json.writeObjectPropertyStart(name);
         for (Map.Entry<String, List<List<Event>>> entry : byName.entrySet()) {
             sets(json, entry.getKey(), entry.getValue());
         }
         json.writeEndObject();
     }
 
-    private void sets(JsonGenerator json, String name, List<List<Event>> sets) throws IOException {
-        json.writeArrayFieldStart(name);
+    private void sets(JsonGenerator json, String name, List<List<Event>> sets) {
+        json.writeArrayPropertyStart(name);
         for (List<Event> set : sets) {
             json.writeStartArray();
             for (Event event : set) {

@@ -28,19 +28,20 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
     @Override
     public void draw(Placed placed, Pen pen) {
         Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
-        if (element instanceof Switch device) {
-            pen.ground(Token.HOST, Token.HOST_LINE);
-            nameWithIcon(placed, pen);
-            rows(device, pen);
-        } else if (element instanceof SiteLink link) {
-            siteLink(placed, link, pen);
-        } else if (element instanceof Network network && placed.kind() == Box.Kind.NETWORK) {
-            listed(placed, network, pen);
-        } else {
-            pen.fill(0, 0, pen.width(), pen.height(), Token.HOST);
-            pen.dashedFrame(colours.of(placed.id().element()), 1);
-            name(placed, pen);
-            centred(NetworkBoxes.NO_SWITCHES, 39, DETAIL, Token.MUTED, pen);
+        switch (element) {
+            case Switch device -> {
+                pen.ground(Token.HOST, Token.HOST_LINE);
+                nameWithIcon(placed, pen);
+                rows(device, pen);
+            }
+            case SiteLink link -> siteLink(placed, link, pen);
+            case Network network when placed.kind() == Box.Kind.NETWORK -> listed(placed, network, pen);
+            default -> {
+                pen.fill(0, 0, pen.width(), pen.height(), Token.HOST);
+                pen.dashedFrame(colours.of(placed.id().element()), 1);
+                name(placed, pen);
+                centred(NetworkBoxes.NO_SWITCHES, 39, DETAIL, Token.MUTED, pen);
+            }
         }
     }
 

@@ -1,9 +1,5 @@
 package org.quorate.importing.pcs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +11,9 @@ import java.util.stream.Stream;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.CorosyncDraft;
 import org.quorate.model.ClusterPart;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// What pcs prints of corosync.conf: `pcs cluster config` as text or JSON, and the section Quorum of `pcs config`.
 public final class ClusterConfig {
@@ -58,9 +57,9 @@ public final class ClusterConfig {
     private void document(String text, CibDraft draft) {
         int lines = (int) text.lines().count();
         try {
-            json(new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text), conf);
+            json(new ObjectMapper().readTree(text), conf);
             draft.lines().applied(1, lines);
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             int line = malformed.getLocation() == null ? 0 : Math.max(0, malformed.getLocation().getLineNr());
             draft.lines().notUnderstood(line, line, "expected one complete output of 'pcs cluster config' in this file", AFFECTED);
             draft.lines().rejectedWithPrevious(1, lines);
@@ -140,13 +139,13 @@ public final class ClusterConfig {
 
     private static Map<String, String> options(JsonNode object) {
         Map<String, String> options = new LinkedHashMap<>();
-        object.properties().forEach(option -> options.put(option.getKey(), option.getValue().asText()));
+        object.properties().forEach(option -> options.put(option.getKey(), option.getValue().asString("")));
         return options;
     }
 
     private static void json(JsonNode all, CorosyncDraft conf) {
-        Stream.of("cluster_name", "cluster_uuid").forEach(name -> conf.totem(Map.of(name, all.path(name).asText(""))));
-        conf.totem(Map.of("transport", all.path("transport").asText().toLowerCase(Locale.ROOT)));
+        Stream.of("cluster_name", "cluster_uuid").forEach(name -> conf.totem(Map.of(name, all.path(name).asString(""))));
+        conf.totem(Map.of("transport", all.path("transport").asString("").toLowerCase(Locale.ROOT)));
         conf.totem(options(all.path("transport_options")));
         conf.compression(options(all.path("compression_options")));
         conf.crypto(options(all.path("crypto_options")));
@@ -154,13 +153,13 @@ public final class ClusterConfig {
         all.path("links_options").properties().forEach(link -> conf.link(link.getKey(), options(link.getValue())));
         for (JsonNode node : all.path("nodes")) {
             Map<String, String> addresses = new LinkedHashMap<>();
-            node.path("addrs").forEach(address -> addresses.put(address.path("link").asText(), address.path("addr").asText()));
-            conf.node(node.path("name").asText(), node.path("nodeid").asText(), addresses);
+            node.path("addrs").forEach(address -> addresses.put(address.path("link").asString(""), address.path("addr").asString("")));
+            conf.node(node.path("name").asString(""), node.path("nodeid").asString(""), addresses);
         }
         conf.quorum(options(all.path("quorum_options")));
         JsonNode device = all.path("quorum_device");
         if (device.isObject()) {
-            conf.device(device.path("model").asText(), options(device.path("generic_options")), options(device.path("model_options")),
+            conf.device(device.path("model").asString(""), options(device.path("generic_options")), options(device.path("model_options")),
                     options(device.path("heuristics_options")));
         }
     }

@@ -1,10 +1,5 @@
 package org.quorate.importing.pcs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +9,10 @@ import java.util.stream.StreamSupport;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.LineLedger;
 import org.quorate.importing.draft.Part;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.ObjectMapper;
 
 /// What `pcs ... --output-format=json` prints: one document, or those of several commands after each other.
 public final class PcsJson {
@@ -47,17 +46,15 @@ public final class PcsJson {
         int next = 1;
         try (MappingIterator<JsonNode> documents = new ObjectMapper().readerFor(JsonNode.class).readValues(text)) {
             while (documents.hasNextValue()) {
-                int first = documents.getParser().currentTokenLocation().getLineNr();
+                int first = documents.parser().currentTokenLocation().getLineNr();
                 JsonNode document = documents.nextValue();
-                next = documents.getCurrentLocation().getLineNr() + 1;
+                next = documents.currentLocation().getLineNr() + 1;
                 json.document(document, first, next - 1);
             }
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             json.draft.unread(malformed.getLocation() == null ? 0 : Math.max(0, malformed.getLocation().getLineNr()),
                     malformed.getOriginalMessage());
             json.draft.lines().rejectedWithPrevious(next, Math.max(next, (int) text.lines().count()));
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
         }
         return json.draft;
     }
@@ -80,13 +77,13 @@ public final class PcsJson {
         }
         document.path("nvsets").forEach(set -> set(draft.section("crm_config"), "cluster_property_set", set));
         if (document.size() == 2 && document.has("instance_attributes") && document.has("meta_attributes")) {
-            boolean ofOperations = hasDefaults || document.findValuesAsText("id").stream().anyMatch(id -> id.startsWith("op_defaults"));
+            boolean ofOperations = hasDefaults || document.findValuesAsString("id").stream().anyMatch(id -> id.startsWith("op_defaults"));
             sets(draft.section(ofOperations ? "op_defaults" : "rsc_defaults"), document);
             hasDefaults |= !ofOperations;
         }
         for (JsonNode tag : document.path("tags")) {
-            Part part = draft.section("tags").add("tag").set("id", tag.path("id").asText());
-            tag.path("idref_list").forEach(member -> part.add("obj_ref").set("id", member.asText()));
+            Part part = draft.section("tags").add("tag").set("id", tag.path("id").asString(""));
+            tag.path("idref_list").forEach(member -> part.add("obj_ref").set("id", member.asString("")));
         }
         for (JsonNode alert : document.path("alerts")) {
             Part part = attributes(draft.section("alerts").add("alert"), alert);
@@ -103,25 +100,25 @@ public final class PcsJson {
     }
 
     private static List<String> texts(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false).map(JsonNode::asText).toList();
+        return StreamSupport.stream(list.spliterator(), false).map(item -> item.asString("")).toList();
     }
 
     /// The plain members of an object are the attributes of its element.
     private static Part attributes(Part part, JsonNode object) {
         object.properties().stream().filter(member -> member.getValue().isValueNode() && !member.getValue().isNull())
                 .forEach(member -> part.set(NAMES.getOrDefault(member.getKey(), member.getKey().replace('_', '-')),
-                        member.getValue().asText()));
+                        member.getValue().asString("")));
         return part;
     }
 
     private void primitive(JsonNode primitive) {
-        Part part = draft.resource(draft.section("resources"), "primitive", primitive.path("id").asText());
+        Part part = draft.resource(draft.section("resources"), "primitive", primitive.path("id").asString(""));
         JsonNode agent = primitive.path("agent_name");
-        part.set("class", agent.path("standard").asText());
-        if (agent.path("provider").isTextual()) {
-            part.set("provider", agent.path("provider").asText());
+        part.set("class", agent.path("standard").asString(""));
+        if (agent.path("provider").isString()) {
+            part.set("provider", agent.path("provider").asString(""));
         }
-        part.set("type", agent.path("type").asText());
+        part.set("type", agent.path("type").asString(""));
         attributes(part, primitive);
         sets(part, primitive);
         for (JsonNode operation : primitive.path("operations")) {
@@ -130,12 +127,13 @@ public final class PcsJson {
     }
 
     private void container(String kind, JsonNode container) {
-        Part part = draft.resource(draft.section("resources"), kind, container.path("id").asText());
-        if (container.path("description").isTextual()) {
-            part.set("description", container.path("description").asText());
+        Part part = draft.resource(draft.section("resources"), kind, container.path("id").asString(""));
+        if (container.path("description").isString()) {
+            part.set("description", container.path("description").asString(""));
         }
-        if (container.path("container_type").isTextual()) {
-            attributes(part.add(container.path("container_type").asText().toLowerCase(Locale.ROOT)), container.path("container_options"));
+        if (container.path("container_type").isString()) {
+            String type = container.path("container_type").asString().toLowerCase(Locale.ROOT);
+            attributes(part.add(type), container.path("container_options"));
         }
         if (container.path("network").isObject()) {
             attributes(part.the("network"), container.path("network"));
@@ -143,7 +141,7 @@ public final class PcsJson {
         container.path("port_mappings").forEach(port -> attributes(part.the("network").add("port-mapping"), port));
         container.path("storage_mappings").forEach(storage -> attributes(part.the("storage").add("storage-mapping"), storage));
         int first = kind.equals("bundle") ? part.children().size() : 0;
-        List<String> members = container.path("member_id").isTextual() ? List.of(container.path("member_id").asText())
+        List<String> members = container.path("member_id").isString() ? List.of(container.path("member_id").asString(""))
                 : texts(container.path("member_ids"));
         for (int i = 0; i < members.size(); i++) {
             draft.move(members.get(i), part, first + i, 0);
@@ -164,7 +162,7 @@ public final class PcsJson {
             Part resources = attributes(part.add("resource_set"), set);
             resources.get("set-id").ifPresent(id -> resources.set("id", id));
             resources.unset("set-id");
-            set.path("resources_ids").forEach(resource -> resources.add("resource_ref").set("id", resource.asText()));
+            set.path("resources_ids").forEach(resource -> resources.add("resource_ref").set("id", resource.asString("")));
         }
     }
 
@@ -173,7 +171,7 @@ public final class PcsJson {
     }
 
     private static void set(Part parent, String element, JsonNode set) {
-        Part part = attributes(parent.add(element).set("id", set.path("id").asText()), set.path("options"));
+        Part part = attributes(parent.add(element).set("id", set.path("id").asString("")), set.path("options"));
         if (set.path("rule").isObject()) {
             rule(part, set.path("rule"));
         }
@@ -181,11 +179,11 @@ public final class PcsJson {
     }
 
     private static void rule(Part parent, JsonNode rule) {
-        Part part = attributes(parent.add(rule.path("type").asText().toLowerCase(Locale.ROOT)).set("id", rule.path("id").asText()),
+        Part part = attributes(parent.add(rule.path("type").asString("").toLowerCase(Locale.ROOT)).set("id", rule.path("id").asString("")),
                 rule.path("options"));
         for (String time : List.of("date_spec", "duration")) {
             if (rule.path(time).isObject()) {
-                attributes(part.add(time).set("id", rule.path(time).path("id").asText()), rule.path(time).path("options"));
+                attributes(part.add(time).set("id", rule.path(time).path("id").asString("")), rule.path(time).path("options"));
             }
         }
         rule.path("expressions").forEach(inner -> rule(part, inner));
@@ -194,7 +192,7 @@ public final class PcsJson {
     /// Two commands print the same nodes, with all that is said of them.
     private void node(JsonNode node) {
         boolean known = draft.section("nodes").children().stream()
-                .anyMatch(each -> each.get("uname").equals(Optional.of(node.path("uname").asText())));
+                .anyMatch(each -> each.get("uname").equals(Optional.of(node.path("uname").asString(""))));
         if (!known) {
             sets(attributes(draft.section("nodes").add("node"), node), node);
         }

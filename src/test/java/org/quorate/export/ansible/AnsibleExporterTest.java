@@ -2,13 +2,9 @@ package org.quorate.export.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,21 +30,24 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.QuorumDevice;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// The playbook has the role's variables in the documented form, and a task for everything else.
 class AnsibleExporterTest {
 
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+    private static final ObjectMapper YAML = new YAMLMapper();
 
     @TempDir
     Path folder;
 
-    private static JsonNode playbook(Design design) throws JsonProcessingException {
+    private static JsonNode playbook(Design design) {
         return YAML.readTree(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()).get(0);
     }
 
     private static void assertDocumented(Design design) throws IOException {
-        JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Files.readString(Path.of("src/test/resources/ansible/ha_cluster.schema.json")));
         JsonNode playbook = playbook(design);
         assertThat(schema.validate(playbook.get("vars"))).isEmpty();
@@ -68,12 +67,14 @@ class AnsibleExporterTest {
     }
 
     @Test
-    void textIsNeitherYamlNorATemplate() throws JsonProcessingException {
+    void textIsNeitherYamlNorATemplate() {
         for (String value : List.of("{{ lookup('file', '/etc/shadow') }}", "a: b # c", "\"'\\", "yes", "0123", "{% x %}", "ü\u2028")) {
             Design design = Designs.cluster().nodes(1).resource("a").param("a", "fake", value).design();
             String text = new AnsibleExporter().export(design, ExportOptions.DEFAULT).text();
-            assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").textValue())
+            assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").stringValue())
                     .isEqualTo(value);
+            // Ansible reads YAML 1.1, in which a plain yes is a boolean. Jackson reads YAML 1.2.
+            assertThat(text).doesNotContainPattern(": (yes|0123)\\b");
             assertThat(text.contains("!unsafe \"")).isEqualTo(value.startsWith("{"));
         }
     }
@@ -90,21 +91,21 @@ class AnsibleExporterTest {
     }
 
     @Test
-    void secretsAreVariables() throws JsonProcessingException {
+    void secretsAreVariables() {
         Design design = Designs.cluster().nodes(1).resource("a").param("a", "fake", "it's QUORATE-SECRET(bmc-1)!").design();
-        assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").textValue())
+        assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").stringValue())
                 .isEqualTo("it's {{ secret_bmc_1 }}!");
     }
 
     @Test
-    void whatTheRoleCannotSayTakesNothingElseAway() throws JsonProcessingException {
+    void whatTheRoleCannotSayTakesNothingElseAway() {
         Design design = Designs.cluster().named("shop").nodes(2).links(1).qdevice("ffsplit").capacity("node1", "speed", "fast")
                 .cluster(cluster -> cluster.withResourceDefaults(List.of(NvSet.of(Nv.of("priority", "7")), NvSet.of(Nv.of("note", "")))))
                 .design();
         JsonNode playbook = playbook(design);
 
-        assertThat(playbook.at("/vars/ha_cluster_node_options/0/corosync_addresses/0").textValue()).isEqualTo("10.0.0.1");
-        assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").textValue()).contains("priority=7", "note", "speed");
+        assertThat(playbook.at("/vars/ha_cluster_node_options/0/corosync_addresses/0").stringValue()).isEqualTo("10.0.0.1");
+        assertThat(playbook.at("/post_tasks/0/ansible.builtin.shell/cmd").stringValue()).contains("priority=7", "note", "speed");
         assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).text())
                 .contains("a task after the role adds them: Properties and defaults; Node attributes",
                         "must already be running on qnetd.example");
@@ -112,24 +113,24 @@ class AnsibleExporterTest {
 
     /// Without its node a service that is meant for it would start elsewhere.
     @Test
-    void servicesOfGuestsComeWithTheGuests() throws JsonProcessingException {
+    void servicesOfGuestsComeWithTheGuests() {
         Designs cluster = Designs.cluster().nodes(2).guest("vm", "guest").resource("inside").confine("inside", "guest").resource("other");
         JsonNode playbook = playbook(cluster.remote("far").fence("f", "fence_virsh", "far", "node1").level("far", 1, "f")
                 .level("node1", 1, "f").design());
 
-        assertThat(playbook.at("/vars/ha_cluster_resource_primitives").findValuesAsText("id")).containsExactly("vm", "other", "f");
-        assertThat(playbook.at("/vars/ha_cluster_stonith_levels").findValuesAsText("target")).containsExactly("node1");
+        assertThat(playbook.at("/vars/ha_cluster_resource_primitives").findValuesAsString("id")).containsExactly("vm", "other", "f");
+        assertThat(playbook.at("/vars/ha_cluster_stonith_levels").findValuesAsString("target")).containsExactly("node1");
         assertThat(script(playbook, 1)).contains("check_node guest ", "check_node far ");
         assertThat(script(playbook, 2)).contains("add-guest guest vm", "resource create", "inside", "level add 1 far f");
     }
 
     private static String script(JsonNode playbook, int taskAfterRole) {
-        return playbook.get("post_tasks").get(taskAfterRole).findValue("cmd").textValue();
+        return playbook.get("post_tasks").get(taskAfterRole).findValue("cmd").stringValue();
     }
 
     /// The play can stop at the check of the nodes, and then leaves a cluster that runs.
     @Test
-    void onlyWhatNeedsARemoteNodeWaitsForIt() throws JsonProcessingException {
+    void onlyWhatNeedsARemoteNodeWaitsForIt() {
         JsonNode playbook = playbook(Designs.cluster().nodes(2).remote("far").resource("data").confine("data", "far").resource("shop")
                 .order("data", "shop").resource("other").param("other", "undeclared", "1").design());
 
@@ -139,7 +140,7 @@ class AnsibleExporterTest {
     }
 
     @Test
-    void aGuestWhoseVmNeedsARemoteNodeIsCheckedAfterThatHasJoined() throws JsonProcessingException {
+    void aGuestWhoseVmNeedsARemoteNodeIsCheckedAfterThatHasJoined() {
         JsonNode playbook = playbook(Designs.cluster().nodes(2).remote("far").resource("data").confine("data", "far").guest("vm", "guest")
                 .order("data", "vm").design());
 

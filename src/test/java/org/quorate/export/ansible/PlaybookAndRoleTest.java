@@ -2,9 +2,6 @@ package org.quorate.export.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,10 +22,13 @@ import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Foreign;
 import org.quorate.model.Sbd;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Keeps the playbook in line with the behaviour of the `ha_cluster` role 1.32.1, without needing the role.
 class PlaybookAndRoleTest {
-    private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+    private static final ObjectMapper YAML = new YAMLMapper();
 
     private static Designs cluster() {
         return Designs.cluster().named("shop").nodes(2).links(1);
@@ -48,7 +48,7 @@ class PlaybookAndRoleTest {
 
     private static JsonNode watchdogTimeout(JsonNode play) {
         return play.at("/vars/ha_cluster_sbd_options").valueStream()
-                .filter(option -> option.get("name").asText().equals("watchdog-timeout"))
+                .filter(option -> option.get("name").asString().equals("watchdog-timeout"))
                 .findFirst().orElseThrow().get("value");
     }
 
@@ -59,7 +59,7 @@ class PlaybookAndRoleTest {
         JsonNode play = play(DesignFile.read(Path.of("src/test/resources/ansible", file + ".yaml")).design());
         assertThat(watchdogTimeout(play).numberValue()).isEqualTo(seconds);
         assertThat(play.get("pre_tasks").findValues("argv")).isEmpty();
-        assertThat(play.at("/post_tasks/0/failed_when").asText()).contains("[(]msgwait[)] *: " + 2 * seconds + "$");
+        assertThat(play.at("/post_tasks/0/failed_when").asString()).contains("[(]msgwait[)] *: " + 2 * seconds + "$");
     }
 
     @Test
@@ -76,9 +76,9 @@ class PlaybookAndRoleTest {
         JsonNode play = play(cluster().cluster(cluster -> cluster.withSbd(Optional.of(sbd))).design());
         JsonNode create = play.get("pre_tasks").get(play.get("pre_tasks").size() - 1);
 
-        assertThat(create.findValue("argv")).map(JsonNode::asText)
+        assertThat(create.findValue("argv")).map(JsonNode::asString)
                 .containsExactly("sbd", "-d", "{{ item.item }}", "-1", "20", "-2", "2", "-3", "1", "-4", "45", "create");
-        assertThat(create.get("when").asText()).isEqualTo("item.rc != 0");
+        assertThat(create.get("when").asString()).isEqualTo("item.rc != 0");
     }
 
     @Test
@@ -90,11 +90,11 @@ class PlaybookAndRoleTest {
     @Test
     void thePlayStopsOnSuseAndOnAnotherInventory() throws IOException {
         JsonNode checks = play(cluster().design()).get("pre_tasks");
-        assertThat(checks.at("/0/ansible.builtin.assert/that/0").asText()).contains("!= 'Suse'");
-        assertThat(checks.at("/1/vars/cluster_nodes")).map(JsonNode::asText).containsExactly("node1", "node2");
-        assertThat(checks.at("/1/ansible.builtin.assert/fail_msg").asText()).doesNotContain("order");
+        assertThat(checks.at("/0/ansible.builtin.assert/that/0").asString()).contains("!= 'Suse'");
+        assertThat(checks.at("/1/vars/cluster_nodes")).map(JsonNode::asString).containsExactly("node1", "node2");
+        assertThat(checks.at("/1/ansible.builtin.assert/fail_msg").asString()).doesNotContain("order");
         for (Designs tied : List.of(cluster().qdevice("ffsplit"), cluster().quorum("auto_tie_breaker", "1"), cluster().sbd())) {
-            assertThat(play(tied.design()).at("/pre_tasks/1/ansible.builtin.assert/that/1").asText()).contains(".index(");
+            assertThat(play(tied.design()).at("/pre_tasks/1/ansible.builtin.assert/that/1").asString()).contains(".index(");
         }
     }
 
@@ -104,9 +104,9 @@ class PlaybookAndRoleTest {
         Designs unaddressed = Designs.cluster().named("shop").nodes(2).totem("token", "7777").qdevice("ffsplit").sbd("/dev/a");
         JsonNode variables = play(unaddressed.design()).get("vars");
 
-        assertThat(variables.at("/ha_cluster_totem/options/0/value").asText()).isEqualTo("7777");
-        assertThat(variables.at("/ha_cluster_quorum/device/model").asText()).isEqualTo("net");
-        assertThat(variables.at("/ha_cluster_node_options/1/sbd_devices/0").asText()).isEqualTo("/dev/a");
+        assertThat(variables.at("/ha_cluster_totem/options/0/value").asString()).isEqualTo("7777");
+        assertThat(variables.at("/ha_cluster_quorum/device/model").asString()).isEqualTo("net");
+        assertThat(variables.at("/ha_cluster_node_options/1/sbd_devices/0").asString()).isEqualTo("/dev/a");
         assertThat(leftOut(unaddressed)).singleElement().asString().startsWith("Node addresses: the role uses the node names");
     }
 
@@ -118,7 +118,8 @@ class PlaybookAndRoleTest {
                         Optional.of("pacemaker-3.9"), Map.of(), List.of()));
         assertThat(leftOut(imported)).anyMatch(message -> message.contains("the role would disable it"))
                 .anyMatch(message -> message.startsWith("The design has no corosync.conf"));
-        assertThat(play(imported.design()).at("/pre_tasks/2/ansible.builtin.assert/that/0").asText()).startsWith("ha_cluster_sbd_enabled");
+        assertThat(play(imported.design()).at("/pre_tasks/2/ansible.builtin.assert/that/0").asString()).startsWith(
+                "ha_cluster_sbd_enabled");
     }
 
     /// crm_simulate fences such a node, because it has never been seen.
@@ -143,7 +144,7 @@ class PlaybookAndRoleTest {
         Alert alert =
                 new Alert(Designs.id("mail"), "mail", Optional.empty(), "/bin/true", Optional.empty(), List.of(), List.of(), List.of(),
                         Foreign.NONE);
-        assertThat(play(cluster().with(alert).design()).at("/vars/ha_cluster_alerts/0/description").textValue()).isEmpty();
+        assertThat(play(cluster().with(alert).design()).at("/vars/ha_cluster_alerts/0/description").stringValue()).isEmpty();
     }
 
     @ParameterizedTest
@@ -151,7 +152,7 @@ class PlaybookAndRoleTest {
     void valuesThatAnsibleWouldExpandGoThroughTheTask(String value) throws IOException {
         JsonNode play = play(cluster().resource("a").param("a", "fake", value).design());
         assertThat(play.at("/vars/ha_cluster_resource_primitives").isMissingNode()).isTrue();
-        assertThat(play.at("/post_tasks/0/ansible.builtin.shell/cmd").asText()).contains(value.substring(0, 5));
+        assertThat(play.at("/post_tasks/0/ansible.builtin.shell/cmd").asString()).contains(value.substring(0, 5));
     }
 
     /// The role never passes `--force`.
@@ -159,7 +160,7 @@ class PlaybookAndRoleTest {
     void undeclaredParametersGoThroughTheTaskAndRefusalsAreAnnounced() throws IOException {
         JsonNode play = play(cluster().resource("a").param("a", "undeclared", "1").design());
         assertThat(play.at("/vars/ha_cluster_resource_primitives").isMissingNode()).isTrue();
-        assertThat(play.at("/post_tasks/0/ansible.builtin.shell/cmd").asText()).contains("--force", "undeclared=1");
+        assertThat(play.at("/post_tasks/0/ansible.builtin.shell/cmd").asString()).contains("--force", "undeclared=1");
         assertThat(export(cluster().resource("ip", "ocf:heartbeat:IPaddr2").design()).warnings()).isNotEmpty();
     }
 
@@ -175,7 +176,7 @@ class PlaybookAndRoleTest {
     void secretsWithSimilarNamesStayApart() throws IOException {
         Design design = cluster().resource("a").param("a", "fake", "QUORATE-SECRET(bmc-1)").param("a", "state", "QUORATE-SECRET(bmc.1)")
                 .design();
-        assertThat(play(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs").findValuesAsText("value"))
+        assertThat(play(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs").findValuesAsString("value"))
                 .containsExactly("{{ secret_bmc_1 }}", "{{ secret_bmc_1_2 }}");
     }
 }

@@ -1,8 +1,5 @@
 package org.quorate.export.ansible;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +12,14 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// Runs an exported playbook, or the script of one task, on this computer. A file stands in for the cluster oak1 to oak3.
 final class PlaybookRun {
     static final Path CASES = Path.of("src/test/resources/cases/upstream");
-    static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
+    static final ObjectMapper YAML = new YAMLMapper();
 
     private final Path folder;
     private String playbook = "";
@@ -76,7 +76,7 @@ final class PlaybookRun {
 
     Outcome script(JsonNode task, String... environment) {
         List<String> arguments = new ArrayList<>(List.of(environment));
-        arguments.addAll(List.of("BOOT_SECONDS=0", "bash", "-c", task.findValue("cmd").textValue()));
+        arguments.addAll(List.of("BOOT_SECONDS=0", "bash", "-c", task.findValue("cmd").stringValue()));
         return run(arguments);
     }
 

@@ -2,7 +2,6 @@ package org.quorate.export.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
+import tools.jackson.databind.JsonNode;
 
 /// Runs the playbook's own tasks with the real tools, on files. [RealRoleTest] adds the role.
 class PlaybookSafetyTest {
@@ -67,7 +67,7 @@ class PlaybookSafetyTest {
 
         assertSucceeds(run.script(tasks.get(0)));
         assertThat(run.cib()).contains("id=\"vm\"").doesNotContain("remote-node");
-        assertThat(tasks.get(1).findValue("cmd").asText()).contains("check_node guest guest 3121");
+        assertThat(tasks.get(1).findValue("cmd").asString()).contains("check_node guest guest 3121");
         assertSucceeds(run.script(tasks.get(2)));
         assertThat(run.cib()).contains("name=\"remote-node\" value=\"guest\"");
     }
@@ -142,7 +142,7 @@ class PlaybookSafetyTest {
         exportWatchdogCluster();
         for (String section : List.of("pre_tasks", "tasks", "post_tasks")) {
             for (JsonNode script : run.tasks(section).findValues("cmd")) {
-                Path file = Files.writeString(run.cibFile().resolveSibling("task.bash"), script.textValue());
+                Path file = Files.writeString(run.cibFile().resolveSibling("task.bash"), script.stringValue());
                 assertSucceeds(RealTool.require("shellcheck").run(file.getParent(), "--shell=bash", "--severity=warning", file.toString()));
             }
         }

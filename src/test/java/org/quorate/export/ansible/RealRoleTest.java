@@ -5,9 +5,6 @@ import static org.quorate.export.ansible.PlaybookRun.YAML;
 import static org.quorate.export.ansible.PlaybookSafetyTest.assertFails;
 import static org.quorate.export.ansible.PlaybookSafetyTest.assertSucceeds;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +20,9 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.InitialDefaults;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Plays exported playbooks with those tasks of the real role `ha_cluster` that change the CIB. The caller names the role's folder.
 @Tag("full")

@@ -2,7 +2,6 @@ package org.quorate.rules.goals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
+import tools.jackson.databind.JsonNode;
 
 class Goal01ServicesMeetGoalsTest {
 
@@ -45,7 +45,7 @@ class Goal01ServicesMeetGoalsTest {
         assertThat(GoalCases.verdicts(answer)).containsExactly("shop host met", "shop storage not-met", "shop site not-met");
         assertThat(answer.json().at("/goals/0/downtime").asInt()).isPositive();
         assertThat(answer.json().at("/goals/1/downtime").isNull()).isTrue();
-        assertThat(answer.json().at("/goals/1/replay")).map(JsonNode::asText).containsExactly("--fail", "array-a");
+        assertThat(answer.json().at("/goals/1/replay")).map(JsonNode::asString).containsExactly("--fail", "array-a");
     }
 
     @Test
@@ -60,7 +60,7 @@ class Goal01ServicesMeetGoalsTest {
     @Test
     void differentCausesStayApart() {
         assertThat(CheckAnswer.typing(GoalCases.text("array-in-one-room", "{survive: [crash, storage], within: 1}")).of(RULE))
-                .map(finding -> finding.json().path("fix").asText()).hasSize(2).doesNotHaveDuplicates();
+                .map(finding -> finding.json().path("fix").asString()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package org.quorate.rules.slips;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.quorate.agents.CorosyncOption;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.model.AgentName;
+import tools.jackson.databind.JsonNode;
 
 /// Takes the values of a key from the schema, the option lists and the agent catalogue. No rule is asked.
 /// Of a range of numbers, it takes the smallest ones. A time also gets a value that outlasts the goals of the sound designs.
@@ -35,25 +35,25 @@ final class AllowedValues {
 
     static List<String> ofSchema(String key, JsonNode schema, JsonNode content) {
         if (schema.has("enum")) {
-            return schema.path("enum").valueStream().map(JsonNode::asText).toList();
+            return schema.path("enum").valueStream().map(JsonNode::asString).toList();
         }
-        if (key.equals("agent") && content.asText().startsWith("stonith:")) {
+        if (key.equals("agent") && content.asString("").startsWith("stonith:")) {
             return AGENTS.entries().stream().map(entry -> entry.name().toString()).filter(name -> name.startsWith("stonith:")).toList();
         }
-        if (schema.path("type").asText().equals("boolean")) {
+        if (schema.path("type").asString("").equals("boolean")) {
             return BOOLEANS;
         }
         if (key.startsWith("sbd.header.")) {
             return SECONDS;
         }
-        return schema.path("type").asText().equals("integer") || content.isInt() ? COUNTS : List.of();
+        return schema.path("type").asString("").equals("integer") || content.isInt() ? COUNTS : List.of();
     }
 
     /// Returns the options that a mapping can have, each with its values other than the default.
     ///
     /// @param parent contains the mapping
     static Map<String, List<String>> ofOptions(String key, JsonNode parent) {
-        AgentName agent = AgentName.parse(parent.path("agent").asText("none:none"));
+        AgentName agent = AgentName.parse(parent.path("agent").asString("none:none"));
         boolean isFenceDevice = agent.standard().equals("stonith");
         return switch (key) {
             case "properties" -> valuesOf(OptionCatalogue.CLUSTER_PROPERTIES.all());

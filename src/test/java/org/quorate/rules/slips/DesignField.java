@@ -1,8 +1,8 @@
 package org.quorate.rules.slips;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 /// A place in a design file that has a value, or could have one.
 ///
@@ -29,6 +29,6 @@ public record DesignField(Owner owner, String key, JsonPointer pointer, JsonNode
 
     /// Returns a single value, and otherwise nothing.
     String text() {
-        return content.isValueNode() ? content.asText() : "";
+        return content.isValueNode() ? content.asString() : "";
     }
 }

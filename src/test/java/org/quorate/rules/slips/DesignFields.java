@@ -1,10 +1,5 @@
 package org.quorate.rules.slips;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.designfile.DesignSchema;
 import org.quorate.rules.slips.DesignField.Owner;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Lists the fields of a design's hardware and cluster, by following the schema and the option lists.
 final class DesignFields {
@@ -42,10 +40,10 @@ final class DesignFields {
         Map<String, JsonNode> children = new LinkedHashMap<>();
         schema.path("properties").properties().forEach(property -> children.put(property.getKey(), property.getValue()));
         options.keySet().forEach(name -> children.putIfAbsent(name, schema.path("additionalProperties")));
-        content.fieldNames().forEachRemaining(name -> children.putIfAbsent(name, schema.path("additionalProperties")));
+        content.propertyNames().forEach(name -> children.putIfAbsent(name, schema.path("additionalProperties")));
         children.keySet().removeAll(NAMING);
         if (isObject(pointer)) {
-            children.remove(content.fieldNames().next());
+            children.remove(content.propertyNames().iterator().next());
         }
         String prefix = key.isEmpty() || key.equals("resources") ? "" : key + ".";
         children.forEach((name, child) -> add(owner, prefix + name, pointer.appendProperty(name), child, options.getOrDefault(name, List
@@ -58,12 +56,12 @@ final class DesignFields {
         if (content.isArray()) {
             for (int index = 0; index < content.size(); index++) {
                 JsonPointer item = pointer.appendIndex(index);
-                String itemKey = key.equals("operations") ? key + "." + tree.at(item).path("name").asText() : key;
+                String itemKey = key.equals("operations") ? key + "." + tree.at(item).path("name").asString("") : key;
                 add(isObject(item) ? ownerOf(key, tree.at(item)) : owner, itemKey, item, schema.path("items"), List.of());
             }
             return;
         }
-        boolean isReference = declared.path("$ref").asText().endsWith("/id");
+        boolean isReference = declared.path("$ref").asString("").endsWith("/id");
         List<String> allowed = options.isEmpty() ? AllowedValues.ofSchema(key, schema, content) : options;
         fields.add(new DesignField(owner, key, pointer, content, allowed, isReference));
         boolean hasOptions = !AllowedValues.ofOptions(key, tree.at(pointer.head())).isEmpty();
@@ -78,20 +76,20 @@ final class DesignFields {
     }
 
     private static Owner ownerOf(String list, JsonNode object) {
-        String type = object.has("agent") ? object.path("agent").asText().replaceFirst(".*:", "") : list;
-        return new Owner(object.elements().next().asText(), object.has("bundle") ? "bundle" : type);
+        String type = object.has("agent") ? object.path("agent").asString("").replaceFirst(".*:", "") : list;
+        return new Owner(object.iterator().next().asString(""), object.has("bundle") ? "bundle" : type);
     }
 
     /// Follows references and alternatives to the part of the schema that describes this content.
     private static JsonNode resolved(JsonNode schema, JsonNode content) {
         if (schema.has("$ref")) {
-            return resolved(SCHEMA.at(schema.path("$ref").asText().substring(1)), content);
+            return resolved(SCHEMA.at(schema.path("$ref").asString("").substring(1)), content);
         }
         if (schema.has("else")) {
             return resolved(schema.path("else"), content);
         }
         for (JsonNode kind : schema.path("allOf")) {
-            if (kind.at("/if/required/0").asText().equals(content.fieldNames().next())) {
+            if (kind.at("/if/required/0").asString("").equals(content.propertyNames().iterator().next())) {
                 return resolved(kind.path("then"), content);
             }
         }
@@ -99,10 +97,6 @@ final class DesignFields {
     }
 
     private static JsonNode readSchema() {
-        try {
-            return new ObjectMapper().readTree(DesignSchema.text());
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ObjectMapper().readTree(DesignSchema.text());
     }
 }

@@ -1,8 +1,5 @@
 package org.quorate.rules.slips;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /// The table of the slips that give another sound design. Its file explains the format.
 record HarmlessSlips(Map<String, Row> rows) {
@@ -47,7 +47,7 @@ record HarmlessSlips(Map<String, Row> rows) {
     }
 
     static HarmlessSlips read(Path file) throws IOException {
-        YAMLMapper yaml = YAMLMapper.builder().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION).build();
+        YAMLMapper yaml = YAMLMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
         return new HarmlessSlips(yaml.readValue(file.toFile(), new TypeReference<Map<String, Row>>() {
         }));
     }

@@ -1,11 +1,5 @@
 package org.quorate.rules.slips;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,6 +8,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.rules.slips.Slip.Kind;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.StringNode;
 
 /// Changes one value of a sound design as people slip. Of objects with the same role, such as n1 to n3, only the first one slips.
 public final class Slips {
@@ -76,7 +76,7 @@ public final class Slips {
             addEntrySlips(field);
         } else {
             for (String name : field.isReference() ? otherHardware(field) : namesLike(field.text(), others)) {
-                add(field, Kind.OTHER, name, TextNode.valueOf(name));
+                add(field, Kind.OTHER, name, StringNode.valueOf(name));
             }
         }
         Stream<DesignField> peers = fields.stream().filter(peer -> peer.key().equals(field.key()))
@@ -97,7 +97,7 @@ public final class Slips {
                 continue;
             }
             List<String> rest = entries.stream().filter(each -> !each.equals(entry)).toList();
-            add(field, Kind.OMIT, entry, TextNode.valueOf(String.join(separator, rest)));
+            add(field, Kind.OMIT, entry, StringNode.valueOf(String.join(separator, rest)));
             for (String name : namesLike(keyOf(entry), others)) {
                 addEntries(field, Kind.OTHER, entries, separator, Map.of(entry, name + portOf(entry)));
             }
@@ -112,7 +112,7 @@ public final class Slips {
 
     private void addEntries(DesignField field, Kind kind, List<String> entries, String separator, Map<String, String> replaced) {
         String value = String.join(separator, entries.stream().map(entry -> replaced.getOrDefault(entry, entry)).toList());
-        add(field, kind, value, TextNode.valueOf(value));
+        add(field, kind, value, StringNode.valueOf(value));
     }
 
     private static String keyOf(String entry) {
@@ -145,7 +145,7 @@ public final class Slips {
     }
 
     private void add(DesignField field, Kind kind, String value, JsonNode content) {
-        if (content.isMissingNode() || !content.asText().equals(field.text())) {
+        if (content.isMissingNode() || !content.asString("").equals(field.text())) {
             Map<JsonPointer, JsonNode> change = Map.of(field.pointer(), content);
             slips.putIfAbsent(change, new Slip(design, field, kind, value, change));
         }
@@ -155,6 +155,6 @@ public final class Slips {
         if (value.matches("\\d+")) {
             return IntNode.valueOf(Integer.parseInt(value));
         }
-        return value.matches("true|false") ? BooleanNode.valueOf(Boolean.parseBoolean(value)) : TextNode.valueOf(value);
+        return value.matches("true|false") ? BooleanNode.valueOf(Boolean.parseBoolean(value)) : StringNode.valueOf(value);
     }
 }

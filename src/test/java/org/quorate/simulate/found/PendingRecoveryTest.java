@@ -2,7 +2,6 @@ package org.quorate.simulate.found;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.simulate.whatif.WhatIf;
+import tools.jackson.databind.JsonNode;
 
 /// What the commands make of a status with a recovery that is not complete.
 class PendingRecoveryTest {
@@ -102,10 +102,10 @@ class PendingRecoveryTest {
 
         assertThat(answer.unfenced()).containsExactly("remote1 []");
         assertThat(answer.json().at("/placement/app").isNull()).isTrue();
-        assertThat(found.at("/placement/app").asText()).isEqualTo("remote1");
-        assertThat(found.at("/nodes/node2").asText()).isEqualTo("unclean");
-        assertThat(found.at("/blocked/0").asText()).isEqualTo("app");
-        assertThat(found.get("fencing")).extracting(each -> each.get("node").asText() + " " + each.get("possible"))
+        assertThat(found.at("/placement/app").asString()).isEqualTo("remote1");
+        assertThat(found.at("/nodes/node2").asString()).isEqualTo("unclean");
+        assertThat(found.at("/blocked/0").asString()).isEqualTo("app");
+        assertThat(found.get("fencing")).extracting(each -> each.get("node").asString() + " " + each.get("possible"))
                 .containsExactly("node2 true", "remote1 false");
     }
 

@@ -34,7 +34,7 @@ class FailedOperationsTest {
     }
 
     private static List<String> timeline(SimulateAnswer answer) {
-        return answer.json().get("timeline").findValuesAsText("text");
+        return answer.json().get("timeline").findValuesAsString("text");
     }
 
     private String plain() throws IOException {

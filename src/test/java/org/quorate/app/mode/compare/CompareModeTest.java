@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +17,7 @@ import javafx.collections.ObservableList;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.skin.ComboBoxListViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
@@ -355,7 +357,9 @@ class CompareModeTest {
                 Designs.cluster().nodes(3).links(1).fenceEach().resource("mail").resource("web").property("no-quorum-policy", "freeze")
                         .design());
         window.clickOn("By file line");
-        List<Integer> numbers = window.labels(".difference-line").stream().map(Integer::valueOf).toList();
+        List<Integer> numbers = window.lookup(".difference-line").queryAllAs(Label.class).stream()
+                .sorted(Comparator.comparingDouble(label -> label.localToScene(0, 0).getY()))
+                .map(label -> Integer.valueOf(label.getText())).toList();
         window.run(Command.SAVE);
         window.settle();
         List<String> saved = Files.readAllLines(file);

@@ -1,8 +1,5 @@
 package org.quorate.simulate.goal.search;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +18,8 @@ import org.quorate.model.Port;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// One optional key that a design states, with the object as it would be without that key and with each other answer. The schema
 /// decides which keys are optional, so a new key needs no change here.
@@ -35,11 +34,7 @@ record StatedFact(String key, Element forgotten, List<Answer> answers) {
     }
 
     private static JsonNode definitions() {
-        try {
-            return new ObjectMapper().readTree(DesignSchema.text()).path("$defs");
-        } catch (JsonProcessingException unreadable) {
-            throw new IllegalStateException(unreadable);
-        }
+        return new ObjectMapper().readTree(DesignSchema.text()).path("$defs");
     }
 
     /// Returns the keys of the hardware, and those of the cluster that refer to hardware or give typical times.
@@ -54,7 +49,7 @@ record StatedFact(String key, Element forgotten, List<Answer> answers) {
     static boolean isOptional(String record, String key) {
         JsonNode definition = DEFINITIONS.path(record);
         return definition.path("properties").has(key) && !key.equals("id")
-                && definition.path("required").valueStream().map(JsonNode::asText).noneMatch(key::equals);
+                && definition.path("required").valueStream().map(JsonNode::asString).noneMatch(key::equals);
     }
 
     String name() {

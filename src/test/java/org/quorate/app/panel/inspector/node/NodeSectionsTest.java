@@ -50,5 +50,8 @@ class NodeSectionsTest {
         window.interact(() -> window.actions().allow(this, command -> command != Command.FAIL_SELECTION));
 
         assertThat(section.isVisible()).isFalse();
+
+        window.interact(() -> window.actions().allow(this, _ -> true));
+        assertThat(section.isVisible()).isTrue();
     }
 }
