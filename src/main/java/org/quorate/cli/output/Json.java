@@ -28,7 +28,8 @@ public final class Json {
     }
 
     public static void write(PrintStream out, Content content) {
-        JsonFactory factory = JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).characterEscapes(new JsonEscapes()).build();
+        JsonFactory factory = JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .characterEscapes(new JsonEscapes()).build();
         JsonGenerator json = factory.createGenerator(new Indented(), out);
         content.write(json);
         json.close();
