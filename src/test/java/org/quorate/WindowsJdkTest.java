@@ -65,7 +65,10 @@ class WindowsJdkTest {
 
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.output()).contains("security updates", "--unmaintained-java");
-        assertThat(select("own " + version + "; unmaintained_java=yes").output()).containsPattern("selected .*security updates");
+
+        Outcome allowed = select("own " + version + "; unmaintained_java=yes");
+        assertThat(allowed.code()).isZero();
+        assertThat(allowed.output()).containsPattern("selected .*security updates");
     }
 
     private Outcome select(String settings) throws IOException, InterruptedException {
