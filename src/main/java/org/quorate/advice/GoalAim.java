@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.comparison.CellChange;
 import org.quorate.simulate.comparison.ResultComparison;
@@ -113,8 +114,7 @@ final class GoalAim implements Aim {
     }
 
     private static List<String> remoteNodesWithSbd(Facts facts) {
-        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> facts.fencing().isByDisk(node) || facts.fencing().isByWatchdog(node))
-                .map(Node::name).toList();
+        return facts.nodes().all().stream().filter(node -> RemoteWatchdogs.needsSbd(facts, node)).map(Node::name).toList();
     }
 
     private static boolean isMissed(GoalCell cell) {

@@ -118,7 +118,9 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     /// Whether only the running device can tell if it fences a node. sbd gives each cluster node a slot on its disks, which fence_sbd lists.
     public boolean isUnknownFor(Node node) {
-        return reach(node.name()) == Reach.UNKNOWN && !(agent == FenceAgent.SBD && node.isClusterNode());
+        // The first test saves searching the targets of most devices.
+        return reach(false) == Reach.UNKNOWN && reach(node.name()) == Reach.UNKNOWN
+                && !(agent == FenceAgent.SBD && node.isClusterNode());
     }
 
     /// @param named whether the host list or host map has the node

@@ -20,6 +20,11 @@ public final class RemoteWatchdogs {
                 .toList();
     }
 
+    /// Whether a node is a remote node that needs sbd, for a disk or for its watchdog alone.
+    public static boolean needsSbd(Facts facts, Node node) {
+        return node.kind() == Node.Kind.REMOTE && (facts.fencing().isByWatchdog(node) || facts.fencing().isByDisk(node));
+    }
+
     /// The timeout to configure on these nodes: that of the cluster nodes or, if that is unknown, half of Pacemaker's wait.
     public static long timeoutSeconds(Facts facts) {
         SbdFacts sbd = facts.sbd();

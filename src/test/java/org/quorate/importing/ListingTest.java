@@ -26,6 +26,8 @@ import org.quorate.analysis.Gap;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.export.change.Differences;
@@ -327,6 +329,17 @@ class ListingTest {
         assertThat(read.elements()).containsExactlyElementsOf(real.elements());
         assertThat(read.cluster().corosync()).usingRecursiveComparison().ignoringFields("layout", "logging")
                 .isEqualTo(real.cluster().corosync());
+    }
+
+    @Test
+    void aNullInTheJsonOfPcsIsNoValue() throws Exception {
+        NamedText json = new NamedText("cluster.json", """
+                {"cluster_name": "shop", "cluster_uuid": null, "transport": "KNET", "totem_options": {"token": null}, "quorum_device": null,
+                 "nodes": [{"name": "a", "nodeid": "1", "addrs": [{"addr": "10.0.0.1", "link": "0", "type": "IPv4"}]}]}
+                """);
+
+        String saved = DesignText.print(Importer.read(List.of(json), false).design(), Comments.NONE);
+        assertThat(saved).contains("shop", "10.0.0.1").doesNotContain("null", "uuid", "token");
     }
 
     @Test

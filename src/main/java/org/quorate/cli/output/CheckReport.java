@@ -1,6 +1,5 @@
 package org.quorate.cli.output;
 
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import org.quorate.finding.UnusableFileException;
@@ -8,10 +7,10 @@ import org.quorate.finding.UnusableFileException;
 /// A form in which findings are written.
 public interface CheckReport {
 
-    void write(List<Checked> designs, PrintStream out) throws IOException;
+    void write(List<Checked> designs, PrintStream out);
 
     /// The same beside files that are no designs. Standard error tells of them; a form that a service shows beside the lines does, too.
-    default void write(List<Checked> designs, List<UnusableFileException> unusable, PrintStream out) throws IOException {
+    default void write(List<Checked> designs, List<UnusableFileException> unusable, PrintStream out) {
         if (!designs.isEmpty()) {
             write(designs, out);
         }

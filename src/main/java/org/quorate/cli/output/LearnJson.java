@@ -1,6 +1,5 @@
 package org.quorate.cli.output;
 
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +17,7 @@ import tools.jackson.core.JsonGenerator;
 record LearnJson(PrintStream out) implements LearnReport {
 
     @Override
-    public void lessons(List<LessonFolder> lessons, Set<String> solved) throws IOException, UnusableFileException {
+    public void lessons(List<LessonFolder> lessons, Set<String> solved) throws UnusableFileException {
         List<Lesson> read = new ArrayList<>();
         for (LessonFolder folder : lessons) {
             read.add(folder.lesson());

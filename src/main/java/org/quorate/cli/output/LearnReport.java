@@ -1,6 +1,5 @@
 package org.quorate.cli.output;
 
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,13 +74,13 @@ public interface LearnReport {
     }
 
     /// @param solved the names of those that are
-    void lessons(List<LessonFolder> lessons, Set<String> solved) throws IOException, UnusableFileException;
+    void lessons(List<LessonFolder> lessons, Set<String> solved) throws UnusableFileException;
 
-    void task(LessonFolder folder, Lesson lesson) throws IOException, UnusableFileException;
+    void task(LessonFolder folder, Lesson lesson) throws UnusableFileException;
 
     /// @param start the design that the learner began with
-    void score(Lesson lesson, Design start, Scored design) throws IOException;
+    void score(Lesson lesson, Design start, Scored design);
 
     /// Of a class.
-    void table(Lesson lesson, List<Scored> designs) throws IOException;
+    void table(Lesson lesson, List<Scored> designs);
 }

@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.export.change.SbdValues;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
@@ -64,7 +65,7 @@ record SbdPreparation(Facts before, Facts after) {
 
     static boolean runsSbd(Facts facts, Node node) {
         return node.isClusterNode() ? facts.sbd().isRunning() || facts.fencing().isByWatchdog() || facts.sbd().hasDisks()
-                : node.kind() != Node.Kind.GUEST && (facts.fencing().isByWatchdog(node) || facts.fencing().isByDisk(node));
+                : RemoteWatchdogs.needsSbd(facts, node);
     }
 
     static List<String> disks(Facts facts) {

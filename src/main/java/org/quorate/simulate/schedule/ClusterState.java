@@ -371,7 +371,11 @@ public final class ClusterState {
     public ClusterState later() {
         Map<String, UnaryOperator<NodeState>> changes = new HashMap<>();
         for (SchedulerNode node : problem.nodes) {
-            Map<String, String> left = new HashMap<>(node(node.index()).attributes());
+            Map<String, String> attributes = node(node.index()).attributes();
+            if (attributes.isEmpty()) {
+                continue;
+            }
+            Map<String, String> left = new HashMap<>(attributes);
             if (left.keySet().removeIf(this::isExpiring)) {
                 changes.put(node.name(), now -> now.with(left));
             }

@@ -87,6 +87,9 @@ final class HistoryOwner {
     }
 
     private List<Integer> places(Item instance) {
+        if (instance.children.isEmpty() && found[instance.index].pendingOn < 0) {
+            return found[instance.index].nodes;
+        }
         List<Integer> places = new ArrayList<>(found[instance.index].nodes);
         if (found[instance.index].pendingOn >= 0) {
             places.add(found[instance.index].pendingOn);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class KnownStatus {
     /// by node
     private final List<Map<String, String>> attributes = new ArrayList<>();
     private final Map<String, XmlElement> states = new HashMap<>();
+    private final Map<String, Integer> byIdOrName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     KnownStatus(SchedulingProblem problem, boolean quorum, Map<String, Map<String, String>> transientOnes) {
         this.problem = problem;
@@ -35,7 +37,9 @@ final class KnownStatus {
             boolean lost = watched && node.usable() && problem.options.fencing() && problem.options.startupFencing();
             nodes[node.index()] = new FoundNode(lost, watched, node.listed());
             attributes.add(transientOnes.getOrDefault(node.name(), Map.of()));
+            byIdOrName.putIfAbsent(node.id(), node.index());
         }
+        problem.nodes.forEach(node -> byIdOrName.putIfAbsent(node.name(), node.index()));
         found = problem.items.stream().map(Found::new).toArray(Found[]::new);
     }
 
@@ -53,8 +57,7 @@ final class KnownStatus {
 
     /// A node by its id, else by its name; -1: there is none.
     int find(String name) {
-        return problem.nodes.stream().filter(node -> node.id().equalsIgnoreCase(name)).map(SchedulerNode::index).findFirst()
-                .orElseGet(() -> problem.nodes.stream().filter(node -> node.name().equalsIgnoreCase(name)).map(SchedulerNode::index).findFirst().orElse(-1));
+        return byIdOrName.getOrDefault(name, -1);
     }
 
     String name(int node) {

@@ -31,6 +31,8 @@ public final class StatusWriting {
     private final List<Item> probed;
     /// The resources inside bundles that can run nowhere, by the nodes of their replicas.
     private final Map<Integer, Item> failedInBundles = new HashMap<>();
+    /// The entries of the running and the locked resources, by node.
+    private final Map<Integer, List<XmlElement>> histories = new HashMap<>();
 
     private StatusWriting(ClusterState state, List<Item> probed) {
         this.state = state;
@@ -42,6 +44,17 @@ public final class StatusWriting {
                 failedInBundles.put(replica.node(), child);
             }
         }
+        for (Item item : problem.items) {
+            Activity activity = state.activity(item);
+            if (item.isPrimitive()) {
+                activity.nodes().stream().distinct().forEach(node -> history(node).add(resource(item, activity)));
+            }
+            activity.lock().ifPresent(lock -> history(lock.node()).add(locked(item, lock)));
+        }
+    }
+
+    private List<XmlElement> history(int node) {
+        return histories.computeIfAbsent(node, _ -> new ArrayList<>());
     }
 
     /// The CIB of the state's problem, with its status.
@@ -156,14 +169,7 @@ public final class StatusWriting {
     }
 
     private List<XmlElement> resources(SchedulerNode node) {
-        List<XmlElement> resources = new ArrayList<>();
-        for (Item item : problem.items) {
-            Activity activity = state.activity(item);
-            if (item.isPrimitive() && activity.nodes().contains(node.index())) {
-                resources.add(resource(item, activity));
-            }
-            activity.lock().filter(lock -> lock.node() == node.index()).ifPresent(lock -> resources.add(locked(item, lock)));
-        }
+        List<XmlElement> resources = new ArrayList<>(history(node.index()));
         Set<String> recorded = resources.stream().flatMap(each -> each.attribute("id").stream()).collect(Collectors.toSet());
         if (node.isRemote() ? isConnected(node) : !state.node(node.index()).isOff()) {
             probed.stream().filter(item -> StartProbes.isProbed(item, node)).map(StatusWriting::agent)

@@ -269,17 +269,30 @@ public final class WhatIf implements Baseline {
         if (Event.ColdStart.isAmong(events)) {
             return plan(running, events);
         }
-        List<Part> parts = events.stream().filter(Event.Fail.class::isInstance).map(event -> ((Event.Fail) event).part()).toList();
-        ClusterCondition before = running.withPaths(PathEffects.NONE);
-        Failures failures =
-                parts.size() == events.size() ? Failures.of(before, facts.faultTree().outage(parts)) : outageStage.after(before, events);
+        Failures failures = failures(events);
         Membership membership = membershipStage.after(failures);
         PathEffects paths = runningPaths.after(failures, membership);
         Failures all = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(running.withPaths(paths), events);
         return fencingStage.after(all, membership);
     }
 
-    /// The same after any events.
+    /// Returns whether the [#plan(List)] is quorate, without checking the paths of resources. Empty if these paths can decide it: a
+    /// resource that loses one may serve the SBD disks.
+    public Optional<Boolean> quorumAfter(List<Event> events) {
+        if (Event.ColdStart.isAmong(events) || facts.sbd().hasDisks()) {
+            return Optional.empty();
+        }
+        Failures failures = failures(events);
+        return Optional.of(fencingStage.hasActingPartition(failures, membershipStage.after(failures)));
+    }
+
+    private Failures failures(List<Event> events) {
+        List<Part> parts = events.stream().filter(Event.Fail.class::isInstance).map(event -> ((Event.Fail) event).part()).toList();
+        ClusterCondition before = running.withPaths(PathEffects.NONE);
+        return parts.size() == events.size() ? Failures.of(before, facts.faultTree().outage(parts)) : outageStage.after(before, events);
+    }
+
+    /// Predicts membership and fencing after any events.
     public FencingPlan plan(ClusterCondition before, List<Event> events) {
         return plan(before, outageStage.after(before.withPaths(PathEffects.NONE), events));
     }

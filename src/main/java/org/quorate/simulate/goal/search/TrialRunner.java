@@ -42,6 +42,11 @@ final class TrialRunner {
         return singles.plan(failure.events());
     }
 
+    /// Returns whether that plan is quorate. In a large design, this is much quicker than the plan.
+    boolean isQuorate(GoalFailure failure) {
+        return singles.whatIf().quorumAfter(failure.events()).orElseGet(() -> plan(failure).isQuorate());
+    }
+
     Signature signature(GoalFailure failure) {
         FencingPlan plan = plan(failure);
         return new Signature(plan.isQuorate(), plan.membership().votes().stream().map(PartitionVotes::votes).toList(),

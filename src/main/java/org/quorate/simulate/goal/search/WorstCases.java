@@ -151,7 +151,7 @@ final class WorstCases {
     /// Returns those of some failures after which no partition has quorum if the answers are the worst.
     List<GoalFailure> withoutQuorum(Set<GoalFailure> among) {
         return origins.entrySet().stream().filter(each -> among.contains(each.getValue().failure()))
-                .filter(each -> !context.runner().plan(each.getKey()).isQuorate()).map(each -> each.getValue().failure()).toList();
+                .filter(each -> !context.runner().isQuorate(each.getKey())).map(each -> each.getValue().failure()).toList();
     }
 
     /// @param isAccepted whether the risk of a failure is accepted for the service

@@ -119,6 +119,12 @@ public final class FencingStage {
         return new FencingPlan(failures, membership, acting, winner, duties, unfenced, situation, warnings);
     }
 
+    /// Returns whether a partition continues. It agrees with [#after] unless sbd resets nodes that have lost their disks.
+    public boolean hasActingPartition(Failures failures, Membership membership) {
+        Set<String> resets = selfReset.of(failures.condition(), membership.votes(), failures.outage()).keySet();
+        return !acting(membership.votes(), resets, new ArrayList<>()).isEmpty();
+    }
+
     /// Adds the remote nodes that the scheduler fences because their connection can run nowhere, or is disabled.
     public FencingPlan withStranded(FencingPlan plan, List<String> scheduled, List<Node> disabled) {
         List<BitSet> partitions = plan.membership().partitions();
