@@ -21,6 +21,7 @@ import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.model.Design;
@@ -54,6 +55,24 @@ class EmptyCibLawTest {
     @Test
     void holdsForAFencingLevelOfARemoteNode() throws Exception {
         assertBuilds(DesignFile.read(Path.of("src/test/resources/cases/meeting/remote-levels.yaml")).design());
+    }
+
+    @Test
+    void holdsForFencingLevelsThatPcsRefuses() throws Exception {
+        assertBuilds(DesignText.parse("levels.yaml", """
+                quorate: 2
+                cluster:
+                  name: shop
+                  nodes: [{node: node1..node3}]
+                  resources:
+                    - {template: bmc, agent: "stonith:fence_ipmilan", parameters: {lanplus: 1}}
+                    - {primitive: fence-node1, from: bmc, parameters: {ip: 10.0.9.1, pcmk_host_list: node1}}
+                    - {primitive: fence-node2, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.2, pcmk_host_list: node2}}
+                  fencingLevels:
+                    - {level: fl-node1-1, node: node1, index: 1, devices: [fence-node1]}
+                    - {level: twin, node: node2, index: 1, devices: [fence-node2]}
+                    - {level: fl-node2-1, node: node2, index: 1, devices: [fence-node2]}
+                """).design());
     }
 
     private void assertBuilds(Design design) throws IOException {

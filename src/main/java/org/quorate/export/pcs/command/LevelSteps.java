@@ -5,7 +5,9 @@ import static org.quorate.export.pcs.command.PcsLimits.when;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.FencingLevel.AttributeTarget;
@@ -20,11 +22,14 @@ public final class LevelSteps {
     private final Facts facts;
     private final CibPieces cib;
     private final PcsVersion version;
+    /// How many levels have each [#content].
+    private final Map<List<Object>, Long> counts;
 
     LevelSteps(Facts facts, CibPieces cib, PcsVersion version) {
         this.facts = facts;
         this.cib = cib;
         this.version = version;
+        counts = facts.topology().all(FencingLevel.class).collect(Collectors.groupingBy(LevelSteps::content, Collectors.counting()));
     }
 
     List<Step> steps(FencingLevel level) {
@@ -45,6 +50,8 @@ public final class LevelSteps {
                 level.name().equals(pcsName(level)) ? Optional.empty() : version.hasLevelIds() ? PcsLimits.id(level.name()) : Optional.of("the id of a fencing level"),
                 when(level.devices().isEmpty() || !level.devices().stream().allMatch(name -> facts.fencing().device(name).isPresent()),
                         "a fencing level with devices that do not exist"),
+                when(level.devices().stream().anyMatch(this::hasTemplate), "a fencing level with a device that uses a template"),
+                when(counts.getOrDefault(content(level), 0L) > 1, "two equal fencing levels"),
                 switch (level.target()) {
                     case NodeTarget(String node) -> first(when(facts.nodes().find(node).isEmpty(), "a node that does not exist"),
                             when(node.contains("%"), "this node name"));
@@ -53,6 +60,15 @@ public final class LevelSteps {
                             when(attribute.isEmpty() || attribute.contains("=") || value.isEmpty(), "this target attribute");
                 },
                 PcsLimits.foreign(level.foreign()));
+    }
+
+    /// pcs recognises a fence device only by its own `class`.
+    private boolean hasTemplate(String device) {
+        return facts.fencing().device(device).flatMap(found -> found.primitive().template()).isPresent();
+    }
+
+    private static List<Object> content(FencingLevel level) {
+        return List.of(level.target(), level.index(), level.devices());
     }
 
     private static String pcsName(FencingLevel level) {
