@@ -46,7 +46,7 @@ class FixCorpusTest {
     private static final Map<String, String> EXCEPTIONS = Map.of("bug-5025-4.xml",
             "The resource has failed, and the cluster has no quorum. Pacemaker clears the failure, because the resource's agent changed.",
             "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.",
-            "promoted-pseudo.xml", "After OPS-01 ends a standby, DRBD moves to a node where only its agent would set a promotion score.",
+            "migrate-both-vms.xml", "RES-54 restarts a clone while two VMs that depend on it migrate, and the transition is invalid.",
             "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
             "migration-behind-migrating-remote.xml", RESTARTS, "remote-partial-migrate2.xml", RESTARTS);
 
