@@ -55,11 +55,12 @@ record NeedlessChanges(AdviceProof proof, List<Symptom> symptoms) {
     /// Returns the new constraints and resources. A fence device is never needless: it fences sooner than the levels behind it.
     static List<ElementId> freeAdditions(Design before, Design after) {
         return after.topology().all(Element.class).filter(each -> before.topology().find(each.id()).isEmpty())
-                .filter(each -> each instanceof Constraint || (each instanceof Resource && !isFenceDevice(each))).map(Element::id).toList();
+                .filter(each -> each instanceof Constraint || (each instanceof Resource && !isFenceDevice(each, after))).map(Element::id)
+                .toList();
     }
 
-    private static boolean isFenceDevice(Element element) {
-        return element instanceof Primitive primitive && primitive.isFenceDevice();
+    private static boolean isFenceDevice(Element element, Design design) {
+        return element instanceof Primitive primitive && design.topology().isFenceDevice(primitive);
     }
 
     private Optional<Step> with(Edit reversal, Step step) {

@@ -62,7 +62,7 @@ public final class Connected {
             case Constraint constraint -> constraint.resources().stream();
             case FencingLevel level -> Stream.concat(level.devices().stream(),
                     level.target() instanceof FencingLevel.NodeTarget(String node) ? Stream.of(node) : Stream.empty());
-            case Primitive device when device.isFenceDevice() ->
+            case Primitive device when facts.topology().isFenceDevice(device) ->
                     facts.fencing().device(device.name()).map(FenceDevice::targets).stream().flatMap(Set::stream);
             default -> Stream.empty();
         };

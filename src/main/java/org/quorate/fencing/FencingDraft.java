@@ -37,7 +37,7 @@ public final class FencingDraft {
     public void put(Element element) {
         elements.put(element.id(), element);
         names.add(element.name());
-        if (element instanceof Primitive primitive && primitive.isFenceDevice()) {
+        if (element instanceof Primitive primitive && design.topology().isFenceDevice(primitive)) {
             devices.putIfAbsent(element.name(), element.id());
         }
     }

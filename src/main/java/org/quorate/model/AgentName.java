@@ -31,6 +31,10 @@ public record AgentName(String standard, Optional<String> provider, String type)
         };
     }
 
+    boolean isFenceAgent() {
+        return standard.equals("stonith");
+    }
+
     /// `ocf:heartbeat:IPaddr2`, `systemd:httpd`, `stonith:fence_ipmilan`
     @Override
     public String toString() {

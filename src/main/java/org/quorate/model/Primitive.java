@@ -62,7 +62,7 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
     }
 
     public boolean isFenceDevice() {
-        return agent.standard().equals("stonith");
+        return agent.isFenceAgent();
     }
 
     /// Whether it is the connection to a remote node (`ocf:pacemaker:remote`).

@@ -63,7 +63,15 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
     }
 
     public Stream<Primitive> fenceDevices() {
-        return all(Primitive.class).filter(Primitive::isFenceDevice);
+        return all(Primitive.class).filter(this::isFenceDevice);
+    }
+
+    /// Whether a primitive has a fence agent, of its own or from its template.
+    public boolean isFenceDevice(Primitive primitive) {
+        if (primitive.template().isEmpty() || !primitive.agent().equals(AgentName.OF_TEMPLATE)) {
+            return primitive.isFenceDevice();
+        }
+        return named(Template.class, primitive.template().get()).filter(template -> template.agent().isFenceAgent()).isPresent();
     }
 
     /// There is at most one that counts; further ones are a finding.

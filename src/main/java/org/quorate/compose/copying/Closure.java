@@ -83,7 +83,7 @@ final class Closure {
     /// Whether it belongs to others of the design rather than standing for itself.
     boolean isAttached(Element element) {
         return element instanceof Constraint || element instanceof Tag || element instanceof FencingLevel || element instanceof SiteLink
-                || element instanceof Primitive primitive && primitive.isFenceDevice()
+                || element instanceof Primitive primitive && design.topology().isFenceDevice(primitive)
                         && (fencesOnly(primitive, design.topology().elements().ids()) || switchesOneOf(primitive, design.topology().elements().ids()));
     }
 

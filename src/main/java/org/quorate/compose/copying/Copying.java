@@ -173,7 +173,7 @@ public final class Copying {
     /// What a paste leaves out of a clip and the design has not got itself.
     public static List<Element> leftOut(Design design, Design clip) {
         return clip.topology().elements().stream().filter(element -> element instanceof FencingLevel
-                || element instanceof Primitive device && device.isFenceDevice() && !isWatchdog(device)
+                || element instanceof Primitive device && clip.topology().isFenceDevice(device) && !isWatchdog(device)
                 || element instanceof QuorumDevice && !design.topology().elements().contains(element.id()))
                 .filter(element -> isSpare(element, design, clip)).toList();
     }
@@ -216,7 +216,7 @@ public final class Copying {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
             case Primitive device when isWatchdog(device) -> design.topology().fenceDevices().anyMatch(Copying::isWatchdog);
-            case Primitive device when device.isFenceDevice() -> wouldFenceOriginal(device, design, clip);
+            case Primitive device when clip.topology().isFenceDevice(device) -> wouldFenceOriginal(device, design, clip);
             case FencingLevel level when clip.topology().fenceDevices()
                     .anyMatch(device -> level.devices().contains(device.name()) && wouldFenceOriginal(device, design, clip)) -> true;
             case FencingLevel level when level.devices().contains(Fencing.WATCHDOG) -> design.topology().cluster().sbd().isEmpty()

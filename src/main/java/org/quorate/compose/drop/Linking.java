@@ -61,10 +61,10 @@ public final class Linking {
         if (from.id().equals(to.id())) {
             return Verdict.refused("A line must connect two different objects");
         }
-        if (from instanceof Primitive device && device.isFenceDevice()) {
+        if (from instanceof Primitive device && draft.topology().isFenceDevice(device)) {
             return new FenceLinking(draft, device).to(to);
         }
-        if (to instanceof Primitive device && device.isFenceDevice()) {
+        if (to instanceof Primitive device && draft.topology().isFenceDevice(device)) {
             return backwards(draft, from, device);
         }
         Optional<Verdict> storage = StorageLinking.of(draft, from, to);

@@ -64,7 +64,7 @@ final class NewNodeSetting {
 
     /// Adds the next level of a node, with a device that can fence the node and is in none of its levels.
     Verdict level(Optional<Element> onto) {
-        Optional<Primitive> device = onto.flatMap(each -> draft.find(each.id(), Primitive.class)).filter(Primitive::isFenceDevice);
+        Optional<Primitive> device = onto.flatMap(each -> draft.find(each.id(), Primitive.class)).filter(draft.topology()::isFenceDevice);
         Stream<Node> candidates = onto.isPresent() && device.isEmpty() ? onto.flatMap(draft::nodeOf).stream()
                 : draft.facts().nodes().all().stream();
         return candidates.filter(node -> node.kind() != Node.Kind.GUEST && device.stream().allMatch(each -> fences(each, node))).findFirst()

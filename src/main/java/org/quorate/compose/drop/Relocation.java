@@ -105,7 +105,7 @@ public final class Relocation {
             case Equipment equipment -> intoPlace(equipment, equipment::withPlace, onto);
             case QuorumDevice device -> quorumDevice(device, onto);
             case VirtualMachine vm when !draft.role(vm).isManaged() -> ontoHost(vm, onto);
-            case Primitive device when device.isFenceDevice() -> onto.filter(Machine.class::isInstance)
+            case Primitive device when draft.topology().isFenceDevice(device) -> onto.filter(Machine.class::isInstance)
                     .map(machine -> Linking.of(draft, device, machine)).orElseGet(() -> stays(device));
             case Network _, Note _ -> stays(moved);
             default -> draft.placedWith(moved).map(resource -> place(moved, resource, onto)).orElseGet(() -> stays(moved));
