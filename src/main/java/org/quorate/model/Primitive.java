@@ -61,6 +61,8 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
         }
     }
 
+    /// Whether its own agent is a fence agent. The facts give each primitive the agent of its template; for a design as it is
+    /// stored, use [Topology#isFenceDevice].
     public boolean isFenceDevice() {
         return agent.isFenceAgent();
     }

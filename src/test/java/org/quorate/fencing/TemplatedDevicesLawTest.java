@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.copying.Copying;
 import org.quorate.finding.Finding;
 import org.quorate.model.AgentName;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
+import org.quorate.model.Host;
+import org.quorate.model.NvSet;
 import org.quorate.model.Operations;
+import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Reinstatement;
 
 /// A primitive that gets a fence agent from its template is edited as a fence device.
 class TemplatedDevicesLawTest {
@@ -43,6 +52,59 @@ class TemplatedDevicesLawTest {
         assertThat(resultsOfFixes(withTemplates(plain))).containsAll(resultsOfFixes(plain));
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void renamingDeletingAndCopyingGiveTheSameDevices(int seed) {
+        Design plain = RandomFencing.sound(seed);
+
+        assertThat(devicesAfterEdits(withTemplates(plain))).containsExactlyElementsOf(devicesAfterEdits(plain));
+    }
+
+    @Test
+    void theTargetsOfATemplateFollowTheirNodes() {
+        Design plain = Designs.cluster().nodes("n", 2).fence("pdu", "fence_apc", "n1", "n2").design();
+        Primitive device = plain.topology().fenceDevices().findFirst().orElseThrow();
+        Design design = Edit.put("Use a template", split(device, device.instanceAttributes(), List.of())).apply(plain);
+        ElementId first = design.topology().named(ClusterNode.class, "n1").orElseThrow().id();
+
+        assertThat(targets(Edit.rename(first, "a1").apply(design))).containsExactly("pdu: [a1, n2]");
+        assertThat(targets(Edit.remove("Delete", List.of(first)).apply(design))).containsExactly("pdu: [n2]");
+        assertThat(targets(Edit.remove("Delete", design.topology().all(ClusterNode.class).map(Element::id).toList()).apply(design)))
+                .isEmpty();
+    }
+
+    private static List<String> targets(Design design) {
+        return Facts.of(design.topology()).topology().fenceDevices()
+                .map(device -> device.name() + ": " + new TreeSet<>(FenceTargets.of(device).named())).toList();
+    }
+
+    private static List<String> devicesAfterEdits(Design design) {
+        List<String> results = new ArrayList<>();
+        for (Element element : design.topology().elements()) {
+            if (element instanceof ClusterNode || element instanceof Host || element instanceof Pdu) {
+                List<ElementId> selected = List.of(element.id());
+                Design deleted = Edit.remove("Delete", selected).apply(design);
+                Design renamedSince = Edit.rename(design.topology().all(ClusterNode.class).toList().getLast().id(), "last").apply(deleted);
+                results.add("rename " + devices(element, Edit.rename(element.id(), "renamed").apply(design)));
+                results.add("delete " + devices(element, deleted));
+                Reinstatement.of(design, deleted, renamedSince).ifPresent(back -> results.add("restore " + devices(element, back)));
+                Copying.duplicate(design, selected, Design.EMPTY)
+                        .ifPresent(copy -> results.add("copy " + devices(element, copy.edit().apply(design))));
+            }
+        }
+        return results;
+    }
+
+    private static String devices(Element edited, Design design) {
+        List<String> devices = new ArrayList<>();
+        for (Primitive device : Facts.of(design.topology()).topology().fenceDevices().toList()) {
+            List<String> parameters = device.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
+                    .map(pair -> pair.name() + "=" + device.parameter(pair.name()).orElse("")).toList();
+            devices.add(device.name() + " " + device.agent() + " " + parameters);
+        }
+        return edited.name() + ": " + devices;
+    }
+
     private static List<String> resultsOfFixes(Design design) {
         List<String> results = new ArrayList<>();
         for (OfferedChange fix : OfferedChange.fixes(design, Facts.of(design.topology()))) {
@@ -56,13 +118,15 @@ class TemplatedDevicesLawTest {
     private static Design withTemplates(Design design) {
         List<Element> changed = new ArrayList<>();
         for (Primitive device : design.topology().fenceDevices().toList()) {
-            String name = device.name() + "-template";
-            changed.add(new Template(Designs.id(name), name, device.agent(), Optional.empty(), List.of(), List.of(), List.of(),
-                    Operations.NONE, Foreign.NONE));
-            changed.add(new Primitive(device.id(), device.name(), AgentName.OF_TEMPLATE, Optional.of(name), device.description(),
-                    device.instanceAttributes(), device.metaAttributes(), device.utilization(), device.operationSet(), device.machine(),
-                    device.wiring(), device.foreign(), device.times()));
+            changed.addAll(split(device, List.of(), device.instanceAttributes()));
         }
         return Edit.put("Use templates", changed).apply(design);
+    }
+
+    private static List<Element> split(Primitive device, List<NvSet> inherited, List<NvSet> own) {
+        String name = device.name() + "-template";
+        Template template = new Template(Designs.id(name), name, device.agent(), Optional.empty(), inherited, List.of(), List.of(),
+                Operations.NONE, Foreign.NONE);
+        return List.of(template, device.withAgent(AgentName.OF_TEMPLATE).withTemplate(Optional.of(name)).withInstanceAttributes(own));
     }
 }

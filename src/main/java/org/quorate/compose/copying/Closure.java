@@ -67,7 +67,16 @@ final class Closure {
         boolean more = all.addAll(design.topology().elements().stream().filter(element -> element instanceof Clone || element instanceof Bundle)
                 .filter(wrapper -> inside(wrapper).anyMatch(all::contains)).map(Element::id).toList());
         more |= all.addAll(guestServices(all));
-        return more ? of(all) : all;
+        Set<ElementId> wrapped = more ? of(all) : all;
+        return wrapped.addAll(templates(wrapped)) ? of(wrapped) : wrapped;
+    }
+
+    /// Returns the templates that copies of these objects use. Other resources can use them too, so they are not deleted with the objects.
+    List<ElementId> templates(Set<ElementId> ids) {
+        Set<String> used = design.topology().all(Primitive.class)
+                .filter(primitive -> ids.contains(primitive.id()) && !design.topology().isFenceDevice(primitive))
+                .flatMap(primitive -> primitive.template().stream()).collect(Collectors.toSet());
+        return design.topology().all(Template.class).filter(template -> used.contains(template.name())).map(Element::id).toList();
     }
 
     Set<ElementId> guestServices(Set<ElementId> ids) {
@@ -93,8 +102,6 @@ final class Closure {
             case Group group -> group.members().stream().flatMap(this::resource);
             case Clone clone -> resource(clone.child());
             case Bundle bundle -> bundle.child().stream().flatMap(this::resource);
-            case Primitive primitive when primitive.template().isPresent() -> design.topology().all(Template.class)
-                    .filter(template -> primitive.template().equals(Optional.of(template.name()))).map(Element::id);
             default -> design.topology().elements().stream().filter(element -> isIn(element, container)).map(Element::id);
         };
     }
@@ -130,8 +137,15 @@ final class Closure {
         return facts.nodes().find(node).filter(each -> ids.contains(each.element())).isPresent();
     }
 
+    /// The copy of a fence device uses no template, because that can hold the address or the targets of the original.
+    private Element withoutTemplate(Element element) {
+        return facts.topology().find(element.id(), Primitive.class).filter(device -> device.isFenceDevice() && device.template().isPresent())
+                .<Element>map(device -> device.withTemplate(Optional.empty())).orElse(element);
+    }
+
     /// A PDU's device without the nodes that are not among them; anything else as it is.
-    Element within(Element element, Set<ElementId> ids) {
+    Element within(Element stored, Set<ElementId> ids) {
+        Element element = withoutTemplate(stored);
         return element instanceof Primitive device && switchesOneOf(device, ids)
                 ? FenceTargets.of(device).without(facts.fencing().device(device.name()).stream().flatMap(each -> each.targets().stream())
                         .filter(name -> !isAmong(name, ids)).collect(Collectors.toSet())) : element;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceLogin;
@@ -42,6 +43,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Site;
 import org.quorate.model.Template;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
 import org.quorate.model.edit.Renaming;
@@ -215,12 +217,12 @@ public final class Copying {
     private static boolean isSpare(Element element, Design design, Design clip) {
         return switch (element) {
             case QuorumDevice _ -> design.topology().quorumDevice().isPresent();
-            case Primitive device when isWatchdog(device) -> design.topology().fenceDevices().anyMatch(Copying::isWatchdog);
+            case Primitive device when isWatchdog(device) -> watchdogs(design).findAny().isPresent();
             case Primitive device when clip.topology().isFenceDevice(device) -> wouldFenceOriginal(device, design, clip);
             case FencingLevel level when clip.topology().fenceDevices()
                     .anyMatch(device -> level.devices().contains(device.name()) && wouldFenceOriginal(device, design, clip)) -> true;
             case FencingLevel level when level.devices().contains(Fencing.WATCHDOG) -> design.topology().cluster().sbd().isEmpty()
-                    && Stream.of(design, clip).flatMap(each -> each.topology().fenceDevices()).noneMatch(Copying::isWatchdog);
+                    && Stream.of(design, clip).flatMap(Copying::watchdogs).findAny().isEmpty();
             case Template template -> clip.topology().all(Primitive.class).anyMatch(primitive -> primitive.template().equals(Optional.of(template.name())))
                     && design.topology().all(Template.class).anyMatch(other -> other.name().equals(template.name()));
             default -> false;
@@ -247,12 +249,20 @@ public final class Copying {
         Set<String> known = design.topology().all(Host.class).map(Host::name).flatMap(name -> Optional.ofNullable(names.get(name)).stream()).collect(Collectors.toSet());
         List<String> foreign = copies.stream().filter(copy -> !known.contains(copy.name()) && Naming.machineOfNode(copy).filter(watched::contains).isPresent())
                 .map(Element::name).toList();
-        return design.topology().fenceDevices().filter(Copying::isWatchdog).map(FenceTargets::of).filter(FenceTargets::isClosed).flatMap(targets -> {
+        return watchdogs(design).filter(FenceTargets::isClosed).flatMap(targets -> {
             Set<String> listed = new LinkedHashSet<>(targets.named());
             List<String> more = Stream.concat(listed.stream().flatMap(node -> Optional.ofNullable(names.get(node)).stream()).filter(made::contains),
                     foreign.stream()).toList();
             return listed.addAll(more) ? Stream.of(targets.set(listed)) : Stream.empty();
         }).toList();
+    }
+
+    private static Stream<FenceTargets> watchdogs(Design design) {
+        Topology stored = design.topology();
+        // The facts take long for a large design, and are needed only for inherited values.
+        Topology effective = stored.fenceDevices().anyMatch(device -> device.template().isPresent()) ? Facts.of(stored).topology() : stored;
+        return effective.fenceDevices().filter(Copying::isWatchdog)
+                .map(device -> FenceTargets.of(device).storedAs(stored.find(device.id(), Primitive.class).orElseThrow()));
     }
 
     private static boolean isWatchdog(Primitive device) {
@@ -269,6 +279,7 @@ public final class Copying {
         Closure closure = new Closure(clip);
         Set<ElementId> inner = new HashSet<>(closure.guestServices(clip.topology().elements().ids()));
         clip.topology().elements().forEach(element -> closure.inside(element).forEach(inner::add));
+        inner.addAll(closure.templates(clip.topology().elements().ids()));
         alongside(clip).forEach(feed -> inner.add(feed.id()));
         List<ElementId> roots = clip.topology().elements().stream().filter(element -> !closure.isAttached(element)).map(Element::id)
                 .filter(id -> !inner.contains(id)).toList();

@@ -57,13 +57,15 @@ public final class References {
     private final Set<String> roles = new HashSet<>();
     /// all CIB ids of whatever goes, for tags
     private final Set<String> cibIds = new HashSet<>();
+    private final StoredDevices devices;
 
-    private References(Predicate<ElementId> lost) {
+    private References(Predicate<ElementId> lost, Elements elements) {
         this.lost = lost;
+        devices = new StoredDevices(elements);
     }
 
     static References to(Elements elements, Set<ElementId> ids) {
-        References references = new References(ids::contains);
+        References references = new References(ids::contains, elements);
         for (ElementId id : ids) {
             elements.find(id).ifPresent(references::addNames);
         }
@@ -75,7 +77,7 @@ public final class References {
 
     /// References by id to elements that are not there.
     static References toNothing(Predicate<ElementId> there) {
-        return new References(there.negate());
+        return new References(there.negate(), Elements.of(List.of()));
     }
 
     private void addNames(Element element) {
@@ -109,7 +111,7 @@ public final class References {
             case ClusterNode node -> node.machine().filter(lost).isPresent();
             case RemoteNodeEntry entry -> nodes.contains(entry.name());
             case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent()
-                    || isIdle(primitive) || primitive.isFenceDevice() && primitive.wiring().flatMap(Primitive.Wiring::unit).filter(units::contains).filter(lost).isPresent();
+                    || devices.effective(primitive).filter(device -> isIdle(device) || losesItsPdu(device)).isPresent();
             case Group group -> !group.members().isEmpty() && resources.containsAll(group.members());
             case Clone clone -> resources.contains(clone.child());
             case Constraint constraint -> isFatalFor(constraint);
@@ -123,8 +125,16 @@ public final class References {
 
     /// A fence device without its last target would be asked to fence anybody. That of a PDU stays with the PDU, for its next hosts.
     private boolean isIdle(Primitive primitive) {
-        return !nodes.isEmpty() && primitive.isFenceDevice() && FenceTargetEditor.INSTANCE.targetsOnly(primitive, nodes)
+        return !nodes.isEmpty() && FenceTargetEditor.INSTANCE.targetsOnly(primitive, nodes)
                 && primitive.wiring().flatMap(wiring -> kept(wiring.unit())).filter(units::contains).isEmpty();
+    }
+
+    private boolean losesItsPdu(Primitive device) {
+        return device.wiring().flatMap(Primitive.Wiring::unit).filter(units::contains).filter(lost).isPresent();
+    }
+
+    private Element withoutTargets(Element element) {
+        return nodes.isEmpty() ? element : devices.withParameters(element, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
     }
 
     /// Those that play nothing that goes, without what they expect of it.
@@ -172,8 +182,9 @@ public final class References {
                             .withWitness(kept(lun.witness()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
-            case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? FenceTargetEditor.INSTANCE.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
-                    new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port()))));
+            case Primitive primitive -> withoutTargets(primitive.withWiring(primitive.wiring().map(wiring ->
+                    new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port())))));
+            case Template template -> withoutTargets(template);
             case Group group -> group.withMembers(keptNames(group.members()));
             case Clone clone -> clone.withReplicas(clone.replicas().stream().filter(each -> !nodes.contains(each.node())).toList());
             case FencingLevel level -> level.withDevices(keptNames(level.devices()));
@@ -181,8 +192,7 @@ public final class References {
             case Tag tag -> tag.withReferences(without(tag.references(), cibIds));
             case AclTarget user -> user.withRoles(without(user.roles(), roles));
             case AclGroup group -> group.withRoles(without(group.roles(), roles));
-            case Site _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, Template _, AclRole _, Alert _, Unmodelled _,
-                 Note _ -> element;
+            case Site _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, AclRole _, Alert _, Unmodelled _, Note _ -> element;
         };
     }
 

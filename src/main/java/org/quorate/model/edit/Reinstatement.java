@@ -49,12 +49,13 @@ public final class Reinstatement {
     }
 
     private static Design together(Design before, Design after, Design now) {
+        StoredDevices devices = new StoredDevices(elements(before));
         List<Element> all = new ArrayList<>();
         for (Element was : elements(before)) {
             Optional<Element> present = now.topology().find(was.id());
             Optional<Element> left = after.topology().find(was.id());
             all.add(present.isPresent() && left.isPresent() && present.get().getClass() == was.getClass()
-                    ? merged(was, left.get(), present.get()) : present.orElse(was));
+                    ? merged(was, left.get(), present.get(), devices) : present.orElse(was));
         }
         elements(now).without(elements(before).ids()).forEach(all::add);
         Topology topology = now.topology().withElements(Elements.of(all))
@@ -66,10 +67,12 @@ public final class Reinstatement {
                 .withSettings(components(before.settings(), after.settings(), now.settings()));
     }
 
-    private static Element merged(Element before, Element after, Element now) {
+    private static Element merged(Element before, Element after, Element now, StoredDevices devices) {
         Element merged = (Element) components((Record) before, (Record) after, (Record) now);
-        return before instanceof Primitive was && after instanceof Primitive left && merged instanceof Primitive device
-                && device.isFenceDevice() ? FenceTargetEditor.INSTANCE.restored(was, left, device) : merged;
+        Optional<Primitive> was = devices.asDevice(before);
+        Optional<Primitive> left = devices.asDevice(after);
+        return was.isEmpty() || left.isEmpty() ? merged
+                : devices.withParameters(merged, device -> FenceTargetEditor.INSTANCE.restored(was.get(), left.get(), device));
     }
 
     /// What the removal changed and nobody else has is as before; what it took out of a list is in it again.

@@ -62,7 +62,7 @@ public final class Renaming {
         boolean node = element instanceof ClusterNode
                 || element instanceof Primitive primitive && primitive.isRemoteConnection() && !isOfAnother(elements, id, old);
         if (node) {
-            renamed = mapped(renamed, each -> nodeRenamed(each, old, name));
+            renamed = nodeRenamed(renamed, old, name);
         }
         Design after = inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
         return GoalReferences.renamed(elements, TaskReferences.renamed(after, element, name), element, name);
@@ -95,7 +95,7 @@ public final class Renaming {
                 return design;
             }
             boolean shared = isOfAnother(elements, vmResource, old.get());
-            Elements renamed = shared ? elements : mapped(elements, each -> nodeRenamed(each, old.get(), name));
+            Elements renamed = shared ? elements : nodeRenamed(elements, old.get(), name);
             Primitive primitive = renamed.find(vmResource, Primitive.class).orElseThrow();
             Primitive changed = primitive.withMetaAttributes(
                     NvSet.with(primitive.metaAttributes(), "remote-node", Optional.of(Value.of(name))));
@@ -155,6 +155,12 @@ public final class Renaming {
         };
     }
 
+    private static Elements nodeRenamed(Elements elements, String old, String name) {
+        StoredDevices devices = new StoredDevices(elements);
+        UnaryOperator<Primitive> targetsRenamed = device -> FenceTargetEditor.INSTANCE.renamed(device, old, name);
+        return mapped(elements, element -> devices.withParameters(nodeRenamed(element, old, name), targetsRenamed));
+    }
+
     private static Element nodeRenamed(Element element, String old, String name) {
         return switch (element) {
             case LocationConstraint location -> location.withPlace(placeRenamed(location.place(), old, name));
@@ -162,16 +168,8 @@ public final class Renaming {
                     level.withTarget(new FencingLevel.NodeTarget(name));
             case Clone clone -> clone.withReplicas(clone.replicas().stream().map(each -> each.node().equals(old) ? each.withNode(name) : each).toList());
             case RemoteNodeEntry entry when entry.name().equals(old) -> entry.withName(name);
-            case Primitive primitive when primitive.isFenceDevice() -> FenceTargetEditor.INSTANCE.renamed(primitive, old, name);
-            case Template template -> targetsRenamed(template, old, name);
             default -> element;
         };
-    }
-
-    private static Template targetsRenamed(Template template, String old, String name) {
-        Primitive device = Primitive.of(template.id(), template.name(), template.agent()).withInstanceAttributes(template.instanceAttributes());
-        return !device.isFenceDevice() ? template
-                : Components.with(template, "instanceAttributes", FenceTargetEditor.INSTANCE.renamed(device, old, name).instanceAttributes());
     }
 
     /// Gives a node another name wherever the place of a location constraint names it.

@@ -24,6 +24,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ColocationConstraint;
@@ -32,20 +33,24 @@ import org.quorate.model.Diagram.Spot;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Foreign;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
+import org.quorate.model.Operations;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
+import org.quorate.model.Template;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.model.edit.Removal;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
@@ -58,6 +63,18 @@ class CopyingTest {
         assertThat(twice.topology().all(Network.class).toList()).isEqualTo(design.topology().all(Network.class).toList());
         assertThat(twice.topology().named(Host.class, "node3").orElseThrow().ports()).extracting(Port::network)
                 .isEqualTo(design.topology().named(Host.class, "node1").orElseThrow().ports().stream().map(Port::network).toList());
+    }
+
+    @Test
+    void cuttingAResourceCopiesItsTemplateAndKeepsItForTheOthers() {
+        Design design = Designs.cluster().nodes(2).with(new Template(id("base"), "base", AgentName.ocf("heartbeat", "apache"),
+                Optional.empty(), List.of(), List.of(), List.of(), Operations.NONE, Foreign.NONE))
+                .with(Primitive.of(id("web1"), "web1", AgentName.OF_TEMPLATE).withTemplate(Optional.of("base")))
+                .with(Primitive.of(id("web2"), "web2", AgentName.OF_TEMPLATE).withTemplate(Optional.of("base"))).design();
+        List<ElementId> selected = List.of(id("web1"));
+
+        assertThat(Copying.clip(design, selected).topology().elements().ids()).containsExactly(id("base"), id("web1"));
+        assertThat(Removal.closure(design, Contents.with(design, selected))).containsExactly(id("web1"));
     }
 
     @Test

@@ -1,0 +1,54 @@
+package org.quorate.model.edit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.quorate.model.AgentName;
+import org.quorate.model.Components;
+import org.quorate.model.Element;
+import org.quorate.model.Elements;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Template;
+
+/// Reads and edits fence devices as a design stores them: the agent and the parameters can be in the primitive or in its template.
+final class StoredDevices {
+
+    private final Map<String, Template> templates = new HashMap<>();
+
+    StoredDevices(Elements elements) {
+        elements.of(Template.class).forEach(template -> templates.putIfAbsent(template.name(), template));
+    }
+
+    /// Returns a fence device with the agent and the parameters that it inherits. Empty for other primitives.
+    Optional<Primitive> effective(Primitive primitive) {
+        List<NvSet> parameters = new ArrayList<>(primitive.instanceAttributes());
+        primitive.template().map(templates::get).ifPresent(template -> parameters.addAll(template.instanceAttributes()));
+        return asDevice(primitive).map(device -> device.withInstanceAttributes(parameters));
+    }
+
+    /// Returns the agent and the own parameters of a fence device or of its template. Empty for other objects.
+    Optional<Primitive> asDevice(Element element) {
+        Optional<Primitive> resource = switch (element) {
+            case Primitive primitive when primitive.agent().equals(AgentName.OF_TEMPLATE) ->
+                    primitive.template().map(templates::get).map(template -> primitive.withAgent(template.agent()));
+            case Primitive primitive -> Optional.of(primitive);
+            case Template template -> Optional.of(
+                    Primitive.of(template.id(), template.name(), template.agent()).withInstanceAttributes(template.instanceAttributes()));
+            default -> Optional.empty();
+        };
+        return resource.filter(Primitive::isFenceDevice);
+    }
+
+    /// Changes the own parameters of a fence device or of its template. Other objects stay as they are.
+    Element withParameters(Element element, UnaryOperator<Primitive> change) {
+        Optional<Primitive> device = asDevice(element);
+        if (device.isEmpty()) {
+            return element;
+        }
+        return (Element) Components.with((Record) element, "instanceAttributes", change.apply(device.get()).instanceAttributes());
+    }
+}
