@@ -128,13 +128,25 @@ public final class Checker {
     }
 
     /// The result of each rule is kept with the facts, so that the verdicts, the advisor and the report start from the window's findings.
-    /// A profile creates its custom rules each time that it is read, so they run again.
+    /// A profile creates its custom rules each time that it is read, so they run again. Rules that read no goals get a design without
+    /// goals and scenarios, so their results also serve for other goals.
     private Function<Rule, CheckResult> keptChecks(Design written, Facts plain) {
         Design design = described(written);
         Facts facts = described(written, plain);
-        Map<Rule, Lazy<CheckResult>> kept = facts.keep(KeptChecks.class, inputs(design), KeptChecks::new).byRule;
+        Function<Rule, CheckResult> withGoals = keptFor(design, facts);
+        Function<Rule, CheckResult> withoutGoals = keptFor(design.withGoals(List.of()).withScenarios(List.of()), facts);
         return rule -> rules.isCustom(rule) || isOmitted(rule) ? check(rule, design, facts)
-                : kept.computeIfAbsent(rule, _ -> new Lazy<>(() -> check(rule, design, facts))).get();
+                : (readsGoals(rule) ? withGoals : withoutGoals).apply(rule);
+    }
+
+    private Function<Rule, CheckResult> keptFor(Design design, Facts facts) {
+        Map<Rule, Lazy<CheckResult>> kept = facts.keep(KeptChecks.class, inputs(design), KeptChecks::new).byRule;
+        return rule -> kept.computeIfAbsent(rule, _ -> new Lazy<>(() -> check(rule, design, facts))).get();
+    }
+
+    private static boolean readsGoals(Rule rule) {
+        return rule instanceof RequirementRule || rule instanceof OutageRule || !(rule instanceof BuiltInRule own)
+                || own.declared.readsGoals;
     }
 
     /// Returns all that a built-in rule reads, apart from the facts.

@@ -19,6 +19,7 @@ public final class RuleDeclaration {
     boolean appliesToClusters = true;
     Optional<Coverage> coverage = Optional.empty();
     boolean warnsOfFailedRecovery;
+    boolean readsGoals;
     Optional<FailureKind> failureKind = Optional.empty();
     Optional<GoalImpact> goalImpact = Optional.empty();
     final Map<String, GoalImpact> caseImpacts = new HashMap<>();
@@ -59,6 +60,12 @@ public final class RuleDeclaration {
     /// Lets the rule's warnings affect goals, as errors that are doubts do.
     public RuleDeclaration warnsOfFailedRecovery() {
         warnsOfFailedRecovery = true;
+        return this;
+    }
+
+    /// Gives the rule the design's goals and scenarios. A [RequirementRule] and an [OutageRule] always get them.
+    public RuleDeclaration readsGoals() {
+        readsGoals = true;
         return this;
     }
 

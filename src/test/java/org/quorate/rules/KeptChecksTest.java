@@ -12,6 +12,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 
 /// The findings are kept with the facts, but only for checks that would find the same.
@@ -36,6 +38,18 @@ class KeptChecksTest {
         Finding shown = among(checker(Map.of(), DAY).checkInParallel(design, facts).findings()).orElseThrow();
 
         assertThat(among(DesignCheck.of(checker(Map.of(), DAY), design, facts).findings())).containsSame(shown);
+    }
+
+    @Test
+    void otherGoalsRunOnlyTheRulesThatReadGoals() {
+        Checker checker = checker(Map.of(), DAY);
+        Finding shown = among(checker.check(design, facts).findings()).orElseThrow();
+        ServiceGoal goal = new ServiceGoal(List.of("absent"), List.of(FailureKind.HOST), Optional.empty());
+
+        List<Finding> withGoal = checker.check(design.withGoals(List.of(goal)), facts).findings();
+
+        assertThat(among(withGoal)).containsSame(shown);
+        assertThat(withGoal).extracting(Finding::rule).contains("GOAL-03");
     }
 
     @Test

@@ -33,7 +33,7 @@ import org.quorate.text.Ranges;
 final class Goal03GoalsAreValid extends BuiltInRule {
 
     Goal03GoalsAreValid() {
-        super(declare("GOAL-03").inputs(RequiredInputs.ANY_FILE.only()).coverage(Coverage.NOT_NEEDED));
+        super(declare("GOAL-03").inputs(RequiredInputs.ANY_FILE.only()).coverage(Coverage.NOT_NEEDED).readsGoals());
     }
 
     /// Goals are not part of the facts.
