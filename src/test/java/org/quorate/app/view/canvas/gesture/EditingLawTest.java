@@ -1,7 +1,6 @@
 package org.quorate.app.view.canvas.gesture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
-import net.jqwik.api.constraints.LongRange;
+import net.jqwik.api.constraints.IntRange;
 import org.quorate.EveryKind;
 import org.quorate.ProofSize;
 import org.quorate.app.view.canvas.state.Picture;
@@ -41,6 +40,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.schedule.KnownDifferences;
 import org.quorate.template.Templates;
 
 /// What holds after every edit, whatever it is: nothing lies over anything else, nothing has moved but what was touched and what
@@ -54,23 +54,33 @@ class EditingLawTest {
     /// the largest distance that is kept between two boxes, and a bit
     private static final double NEAR = 49;
     private static final double ROW_TOLERANCE = 24;
-    /// Seeds with a small move that the law does not allow. 172: one paste pushes a host down twice, and its neighbour in the row
-    /// follows only the first push. 224: the second array beside the switches closes the gap that a cable has left.
-    private static final Map<Long, String> KNOWN_MOVES = Map.of(172L, "has moved shop6", 224L, "has moved san-2");
+    private static final String KNOWN_MOVES = "known-failures/editing";
+    private static final int LONG_SESSION = 40;
 
     @Property(tries = 20, seed = "11", shrinking = ShrinkingMode.OFF)
     void anEditChangesOnlyWhatItMust(@ForAll long seed) throws IOException, UnusableFileException {
-        edit(seed, 10);
+        assertThat(needlessMovesOfEdits(seed, 10)).isEmpty();
     }
 
     @Property(tries = 250, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
-    void soDoTenThousand(@ForAll @LongRange(max = 249) long seed) throws IOException, UnusableFileException {
-        if (KNOWN_MOVES.containsKey(seed)) {
-            assertThatThrownBy(() -> edit(seed, 40)).hasMessageContaining(KNOWN_MOVES.get(seed));
-        } else if (ProofSize.CURRENT.includes(seed)) {
-            edit(seed, 40);
+    void soDoTenThousand(@ForAll @IntRange(max = 249) int seed) throws IOException, UnusableFileException {
+        if (ProofSize.CURRENT.includes(seed)) {
+            assertOnlyKnownMoves(seed);
         }
+    }
+
+    @Example
+    void listedSeedsFailAsListed() throws IOException, UnusableFileException {
+        for (int seed : new KnownDifferences(KNOWN_MOVES).seeds().toArray()) {
+            assertOnlyKnownMoves(seed);
+        }
+    }
+
+    private static void assertOnlyKnownMoves(int seed) throws IOException, UnusableFileException {
+        KnownDifferences known = new KnownDifferences(KNOWN_MOVES);
+        known.add(seed, "moves", needlessMovesOfEdits(seed, LONG_SESSION));
+        known.verify();
     }
 
     @Example
@@ -81,10 +91,12 @@ class EditingLawTest {
 
         bench.model.session().commit(Edit.remove("Delete", List.copyOf(Contents.with(bench.design(), rack))));
 
-        nothingElseMoved(before, bench.model.picture(), Set.copyOf(rack), "delete rack-a");
+        assertThat(needlessMoves(before, bench.model.picture(), Set.copyOf(rack))).isEmpty();
     }
 
-    private static void edit(long seed, int steps) throws IOException, UnusableFileException {
+    /// Asserts the other laws itself.
+    private static List<String> needlessMovesOfEdits(long seed, int steps) throws IOException, UnusableFileException {
+        List<String> moves = new ArrayList<>();
         Design opened = start(seed);
         Bench bench = Bench.of(opened);
         Picture first = bench.model.picture();
@@ -92,9 +104,12 @@ class EditingLawTest {
         StringBuilder story = new StringBuilder("seed " + seed);
         for (int i = 0; i < steps; i++) {
             Picture before = bench.model.picture();
-            story.append('\n').append(user.act());
+            String edit = user.act();
+            story.append('\n').append(edit);
             nothingOverlaps(bench.model.picture(), story);
-            nothingElseMoved(before, bench.model.picture(), user.touched(), story);
+            for (String move : needlessMoves(before, bench.model.picture(), user.touched())) {
+                moves.add("edit %d (%s) moves %s".formatted(i + 1, edit, move));
+            }
             isWholeInTheFile(bench.design(), story);
         }
         while (bench.model.session().undoLabel().isPresent()) {
@@ -102,6 +117,7 @@ class EditingLawTest {
         }
         assertThat(bench.design()).as("%s", story).isSameAs(opened);
         assertThat(bench.model.picture().arrangement()).as("%s", story).isSameAs(first.arrangement());
+        return moves;
     }
 
     @Property(tries = 12, seed = "12", shrinking = ShrinkingMode.OFF)
@@ -120,7 +136,7 @@ class EditingLawTest {
             Bench reopened = bench.savedAndReopened();
 
             assertThat(reopened.boxes()).as("%s", story).containsExactlyInAnyOrderEntriesOf(bench.boxes());
-            nothingElseMoved(before, bench.model.picture(), Set.of(), story);
+            assertThat(needlessMoves(before, bench.model.picture(), Set.of())).as("%s", story).isEmpty();
             nothingOverlaps(bench.model.picture(), story);
             assertThat(bench.model.session().steps()).isEqualTo(steps);
         }
@@ -171,16 +187,21 @@ class EditingLawTest {
         }
     }
 
-    private static void nothingElseMoved(Picture before, Picture after, Set<ElementId> touched, CharSequence story) {
+    private static List<String> needlessMoves(Picture before, Picture after, Set<ElementId> touched) {
+        List<String> moves = new ArrayList<>();
         for (Placed old : before.arrangement().boxes()) {
             Optional<Placed> now = after.arrangement().find(old.id())
                     .filter(placed -> placed.parent().equals(old.parent()) && STANDING.contains(placed.kind()));
             if (now.isPresent() && !isTouched(old, before, after, touched)) {
-                assertThat(stays(before, after, old, now.get()) || hasMadeRoom(before, after, old, now.get())
-                        || followsItsRow(before, after, old, now.get()) || followsItsSwitches(before, after, old, now.get()))
-                        .as("%s%nhas moved %s from %s to %s", story, old.id(), old.bounds(), now.get().bounds()).isTrue();
+                boolean isAllowed = stays(before, after, old, now.get()) || hasMadeRoom(before, after, old, now.get())
+                        || followsItsRow(before, after, old, now.get()) || followsItsSwitches(before, after, old, now.get());
+                if (!isAllowed) {
+                    moves.add("%s from %s to %s".formatted(old.id(), before.arrangement().relative(old),
+                            after.arrangement().relative(now.get())));
+                }
             }
         }
+        return moves;
     }
 
     /// Whether the edit was made on the box, or on something that it stands for.
