@@ -28,7 +28,7 @@ public final class AdvisedOperations {
 
     /// Those of a resource that is neither promoted nor migrated.
     public static List<Operation> of(AgentName agent) {
-        if (agent.standard().equals("stonith")) {
+        if (agent.isFenceAgent()) {
             return List.of(MONITOR);
         }
         return Stream.concat(once(agent, ONCE), Stream.of(monitor(agent))).toList();

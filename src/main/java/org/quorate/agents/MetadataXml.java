@@ -129,7 +129,7 @@ final class MetadataXml {
         }
         switch (xml.getLocalName()) {
             case "resource-agent" -> text = shortened(attribute(xml, "shortdesc").orElse(""));
-            case "parameter" -> draft = new Draft(xml, name.standard().equals("stonith"));
+            case "parameter" -> draft = new Draft(xml, name.isFenceAgent());
             case "action" -> actions.add(new AgentAction(attribute(xml, "name").orElse(""), attribute(xml, "interval"), attribute(xml, "timeout"),
                     attribute(xml, "role"), attribute(xml, "depth").filter(monitorDepth -> !monitorDepth.equals("0"))));
             case "version" -> isInVersion = true;

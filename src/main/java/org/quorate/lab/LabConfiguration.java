@@ -123,7 +123,7 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
     /// Returns a name that is safe as a file name. Services such as `systemd:nginx` become `ocf:systemd:nginx`.
     static AgentName standIn(AgentName agent) {
         String type = fileName(agent.type());
-        return agent.standard().equals("stonith") ? AgentName.stonith(type.startsWith("fence_") ? type : "fence_" + type)
+        return agent.isFenceAgent() ? AgentName.stonith(type.startsWith("fence_") ? type : "fence_" + type)
                 : AgentName.ocf(fileName(agent.provider().orElse(agent.standard())), type);
     }
 

@@ -23,7 +23,7 @@ final class StandInMetadata {
         Optional<AgentMetadata> known = catalogue.find(agent);
         Map<String, Boolean> unique = new LinkedHashMap<>();
         known.ifPresent(metadata -> metadata.parameters().forEach(each -> unique.put(each.name(), each.unique())));
-        boolean fences = agent.standard().equals("stonith");
+        boolean fences = agent.isFenceAgent();
         if (fences) {
             unique.put(LabConfiguration.DEVICE_PARAMETER, false);
         }

@@ -31,7 +31,7 @@ public record AgentName(String standard, Optional<String> provider, String type)
         };
     }
 
-    boolean isFenceAgent() {
+    public boolean isFenceAgent() {
         return standard.equals("stonith");
     }
 

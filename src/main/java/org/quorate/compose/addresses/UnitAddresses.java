@@ -75,7 +75,7 @@ public final class UnitAddresses {
 
     /// Whether a device may have its address from a template or by a reference.
     private static boolean borrows(Topology topology) {
-        return topology.all(Template.class).anyMatch(template -> template.agent().standard().equals("stonith"))
+        return topology.all(Template.class).anyMatch(template -> template.agent().isFenceAgent())
                 || topology.fenceDevices().flatMap(device -> device.instanceAttributes().stream()).anyMatch(
                         set -> set.reference().isPresent() || set.pairs().stream().anyMatch(pair -> pair.value() instanceof Value.Shared));
     }

@@ -76,7 +76,7 @@ public enum FencingMethod {
     /// The agents of this method whose parameters are known.
     public List<String> agents() {
         return AgentCatalogue.bundled().entries().stream().map(AgentCatalogue.Entry::name)
-                .filter(name -> name.standard().equals("stonith") && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
+                .filter(name -> name.isFenceAgent() && of(AgentDescriptions.bundled().describe(name).byDefault()) == this)
                 .filter(this::hasUsualParameters).map(AgentName::type).toList();
     }
 

@@ -87,6 +87,7 @@ final class HistoryOwner {
     }
 
     private List<Integer> places(Item instance) {
+        // Saves a copy in the usual case.
         if (instance.children.isEmpty() && found[instance.index].pendingOn < 0) {
             return found[instance.index].nodes;
         }

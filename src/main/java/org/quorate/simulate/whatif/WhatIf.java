@@ -276,8 +276,8 @@ public final class WhatIf implements Baseline {
         return fencingStage.after(all, membership);
     }
 
-    /// Returns whether the [#plan(List)] is quorate, without checking the paths of resources. Empty if these paths can decide it: a
-    /// resource that loses one may serve the SBD disks.
+    /// Returns whether the [#plan(List)] is quorate, without checking the paths of resources. Empty for a cold start, and if these
+    /// paths can decide it: a resource that loses one may serve the SBD disks.
     public Optional<Boolean> quorumAfter(List<Event> events) {
         if (Event.ColdStart.isAmong(events) || facts.sbd().hasDisks()) {
             return Optional.empty();

@@ -60,7 +60,7 @@ public final class ServiceAgents {
     static Optional<AgentName> typed(String text) {
         return Optional.of(text.strip()).filter(name -> name.matches("\\S+:\\S+")).flatMap(AgentLookup::resource)
                 .map(AgentLookup.Result::agent)
-                .filter(agent -> agent.standard().equals("ocf") ? isService(agent) : !agent.standard().equals("stonith"));
+                .filter(agent -> agent.standard().equals("ocf") ? isService(agent) : !agent.isFenceAgent());
     }
 
     private static boolean isService(AgentName agent) {

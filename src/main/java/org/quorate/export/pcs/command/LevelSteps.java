@@ -22,14 +22,21 @@ public final class LevelSteps {
     private final Facts facts;
     private final CibPieces cib;
     private final PcsVersion version;
-    /// How many levels have each [#content].
-    private final Map<List<Object>, Long> counts;
+    private final Map<Content, Long> levelsByContent;
+
+    /// The part of a level that pcs compares to find duplicates.
+    private record Content(FencingLevel.Target target, String index, List<String> devices) {
+
+        static Content of(FencingLevel level) {
+            return new Content(level.target(), level.index(), level.devices());
+        }
+    }
 
     LevelSteps(Facts facts, CibPieces cib, PcsVersion version) {
         this.facts = facts;
         this.cib = cib;
         this.version = version;
-        counts = facts.topology().all(FencingLevel.class).collect(Collectors.groupingBy(LevelSteps::content, Collectors.counting()));
+        levelsByContent = facts.topology().all(FencingLevel.class).collect(Collectors.groupingBy(Content::of, Collectors.counting()));
     }
 
     List<Step> steps(FencingLevel level) {
@@ -51,7 +58,7 @@ public final class LevelSteps {
                 when(level.devices().isEmpty() || !level.devices().stream().allMatch(name -> facts.fencing().device(name).isPresent()),
                         "a fencing level with devices that do not exist"),
                 when(level.devices().stream().anyMatch(this::hasTemplate), "a fencing level with a device that uses a template"),
-                when(counts.getOrDefault(content(level), 0L) > 1, "two equal fencing levels"),
+                when(levelsByContent.getOrDefault(Content.of(level), 0L) > 1, "two equal fencing levels"),
                 switch (level.target()) {
                     case NodeTarget(String node) -> first(when(facts.nodes().find(node).isEmpty(), "a node that does not exist"),
                             when(node.contains("%"), "this node name"));
@@ -65,10 +72,6 @@ public final class LevelSteps {
     /// pcs recognises a fence device only by its own `class`.
     private boolean hasTemplate(String device) {
         return facts.fencing().device(device).flatMap(found -> found.primitive().template()).isPresent();
-    }
-
-    private static List<Object> content(FencingLevel level) {
-        return List.of(level.target(), level.index(), level.devices());
     }
 
     private static String pcsName(FencingLevel level) {

@@ -115,7 +115,7 @@ final class ResourceCreation {
                 .set("provider", agent.provider().orElse("")).set("type", agent.type());
         state.created(primitive);
         state.validatesNames(words);
-        boolean fences = agent.standard().equals("stonith");
+        boolean fences = agent.isFenceAgent();
         state.describes(fences ? ClusterPart.FENCE_DEVICES : ClusterPart.RESOURCES);
         if (wrapper.equals("--master") && !meta.isEmpty()) {
             cloneMeta.putAll(meta);
