@@ -136,17 +136,16 @@ public final class Checker {
         Function<Rule, CheckResult> withGoals = keptFor(design, facts);
         Function<Rule, CheckResult> withoutGoals = keptFor(design.withGoals(List.of()).withScenarios(List.of()), facts);
         return rule -> rules.isCustom(rule) || isOmitted(rule) ? check(rule, design, facts)
-                : (readsGoals(rule) ? withGoals : withoutGoals).apply(rule);
+                : marked((readsGoals(rule) ? withGoals : withoutGoals).apply(rule), rule, design, facts);
     }
 
     private Function<Rule, CheckResult> keptFor(Design design, Facts facts) {
         Map<Rule, Lazy<CheckResult>> kept = facts.keep(KeptChecks.class, inputs(design), KeptChecks::new).byRule;
-        return rule -> kept.computeIfAbsent(rule, _ -> new Lazy<>(() -> check(rule, design, facts))).get();
+        return rule -> kept.computeIfAbsent(rule, _ -> new Lazy<>(() -> apply(rule, design, facts))).get();
     }
 
     private static boolean readsGoals(Rule rule) {
-        return rule instanceof RequirementRule || rule instanceof OutageRule || !(rule instanceof BuiltInRule own)
-                || own.declared.readsGoals;
+        return rule instanceof RequirementRule || !(rule instanceof BuiltInRule own) || own.declared.readsGoals;
     }
 
     /// Returns all that a built-in rule reads, apart from the facts.
@@ -243,8 +242,12 @@ public final class Checker {
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
+        return marked(apply(rule, design, facts), rule, design, facts);
+    }
+
+    private CheckResult marked(CheckResult result, Rule rule, Design design, Facts facts) {
         boolean hasOwnSeverity = severity(rule.id(), design.settings()).isPresent();
-        return UncoveredFailures.markedIn(apply(rule, design, facts), rule, design, facts, hasOwnSeverity);
+        return UncoveredFailures.markedIn(result, rule, design, facts, hasOwnSeverity);
     }
 
     private CheckResult apply(Rule rule, Design design, Facts facts) {

@@ -63,7 +63,7 @@ public final class RuleDeclaration {
         return this;
     }
 
-    /// Gives the rule the design's goals and scenarios. A [RequirementRule] and an [OutageRule] always get them.
+    /// Gives the rule the design's goals and scenarios. A [RequirementRule] always gets them.
     public RuleDeclaration readsGoals() {
         readsGoals = true;
         return this;

@@ -94,7 +94,7 @@ public final class ChangeScript {
         this.options = options;
         runner = new RunnerCall(text, options.runner());
         unknownImpact = SettingProcedure.unknownImpact(changes).stream().toList();
-        version = Adapted.of(after, options.target()).version();
+        version = Adapted.versionOf(after, options.target());
         Side old = side(withoutKept);
         Side now = side(after);
         whole = now.plan();

@@ -80,7 +80,7 @@ public final class CorosyncChange {
     }
 
     public static CorosyncChange of(Design before, Design after) {
-        return new CorosyncChange(before, after, Adapted.of(after, Optional.empty()).version());
+        return new CorosyncChange(before, after, Adapted.versionOf(after, Optional.empty()));
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.

@@ -98,7 +98,7 @@ public final class PcsExporter implements Exporter {
     }
 
     PcsPlan plan(Design design) {
-        return plan(design, Adapted.of(design, Optional.empty()).version(), List.of());
+        return plan(design, Adapted.versionOf(design, Optional.empty()), List.of());
     }
 
     private PcsPlan plan(Design design, PcsVersion version, List<LeftOut> changed) {

@@ -24,9 +24,18 @@ public record Adapted(Design design, PcsVersion version, List<LeftOut> leftOut) 
         return like(design, design, option);
     }
 
+    /// Returns the version that [#of] gives, without the work of adapting the design.
+    public static PcsVersion versionOf(Design design, Optional<String> option) {
+        return PcsVersion.of(software(design, option));
+    }
+
+    private static ClusterSoftware software(Design design, Optional<String> option) {
+        return Facts.of(PacemakerTarget.applied(design, option).topology()).software();
+    }
+
     /// Adapts a design to the versions of another one.
     public static Adapted like(Design reference, Design written, Optional<String> option) {
-        ClusterSoftware software = Facts.of(PacemakerTarget.applied(reference, option).topology()).software();
+        ClusterSoftware software = software(reference, option);
         PcsVersion version = PcsVersion.of(software);
         String pacemaker = software.pacemakerLabel();
         // pcs 0.12 refuses the old syntax that a deployed CIB can still have
