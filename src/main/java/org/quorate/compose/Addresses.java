@@ -14,11 +14,13 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
+import org.quorate.model.NvSet;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Template;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
@@ -51,6 +53,7 @@ public final class Addresses {
                 ADDRESS_PARAMETERS.forEach(name -> primitive.parameter(name).ifPresent(used::add));
                 primitive.meta("remote-addr").ifPresent(used::add);
             }
+            case Template template -> ADDRESS_PARAMETERS.forEach(name -> NvSet.text(template.instanceAttributes(), name).ifPresent(used::add));
             case Bundle bundle -> bundle.network().map(network -> network.options().get("ip-range-start")).ifPresent(first -> range(first, bundle.replicas(), used));
             case QuorumDevice device -> device.host().ifPresent(used::add);
             default -> { }

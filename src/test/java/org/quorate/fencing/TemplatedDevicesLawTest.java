@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
@@ -56,26 +54,10 @@ class TemplatedDevicesLawTest {
     @MethodSource("seeds")
     void renamingDeletingAndCopyingGiveTheSameDevices(int seed) {
         Design plain = RandomFencing.sound(seed);
+        List<String> expected = devicesAfterEdits(plain);
 
-        assertThat(devicesAfterEdits(withTemplates(plain))).containsExactlyElementsOf(devicesAfterEdits(plain));
-    }
-
-    @Test
-    void theTargetsOfATemplateFollowTheirNodes() {
-        Design plain = Designs.cluster().nodes("n", 2).fence("pdu", "fence_apc", "n1", "n2").design();
-        Primitive device = plain.topology().fenceDevices().findFirst().orElseThrow();
-        Design design = Edit.put("Use a template", split(device, device.instanceAttributes(), List.of())).apply(plain);
-        ElementId first = design.topology().named(ClusterNode.class, "n1").orElseThrow().id();
-
-        assertThat(targets(Edit.rename(first, "a1").apply(design))).containsExactly("pdu: [a1, n2]");
-        assertThat(targets(Edit.remove("Delete", List.of(first)).apply(design))).containsExactly("pdu: [n2]");
-        assertThat(targets(Edit.remove("Delete", design.topology().all(ClusterNode.class).map(Element::id).toList()).apply(design)))
-                .isEmpty();
-    }
-
-    private static List<String> targets(Design design) {
-        return Facts.of(design.topology()).topology().fenceDevices()
-                .map(device -> device.name() + ": " + new TreeSet<>(FenceTargets.of(device).named())).toList();
+        assertThat(devicesAfterEdits(withTemplates(plain))).containsExactlyElementsOf(expected);
+        assertThat(devicesAfterEdits(withParametersInTemplates(plain))).containsExactlyElementsOf(expected);
     }
 
     private static List<String> devicesAfterEdits(Design design) {
@@ -99,7 +81,7 @@ class TemplatedDevicesLawTest {
         List<String> devices = new ArrayList<>();
         for (Primitive device : Facts.of(design.topology()).topology().fenceDevices().toList()) {
             List<String> parameters = device.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
-                    .map(pair -> pair.name() + "=" + device.parameter(pair.name()).orElse("")).toList();
+                    .map(pair -> pair.name() + "=" + device.parameter(pair.name()).orElse("")).distinct().sorted().toList();
             devices.add(device.name() + " " + device.agent() + " " + parameters);
         }
         return edited.name() + ": " + devices;
@@ -119,6 +101,14 @@ class TemplatedDevicesLawTest {
         List<Element> changed = new ArrayList<>();
         for (Primitive device : design.topology().fenceDevices().toList()) {
             changed.addAll(split(device, List.of(), device.instanceAttributes()));
+        }
+        return Edit.put("Use templates", changed).apply(design);
+    }
+
+    private static Design withParametersInTemplates(Design design) {
+        List<Element> changed = new ArrayList<>();
+        for (Primitive device : design.topology().fenceDevices().toList()) {
+            changed.addAll(split(device, device.instanceAttributes(), List.of()));
         }
         return Edit.put("Use templates", changed).apply(design);
     }
