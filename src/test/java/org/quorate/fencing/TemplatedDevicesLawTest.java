@@ -98,25 +98,23 @@ class TemplatedDevicesLawTest {
 
     /// Moves the agent of each fence device into a template.
     private static Design withTemplates(Design design) {
-        List<Element> changed = new ArrayList<>();
-        for (Primitive device : design.topology().fenceDevices().toList()) {
-            changed.addAll(split(device, List.of(), device.instanceAttributes()));
-        }
-        return Edit.put("Use templates", changed).apply(design);
+        return withTemplates(design, false);
     }
 
     private static Design withParametersInTemplates(Design design) {
-        List<Element> changed = new ArrayList<>();
-        for (Primitive device : design.topology().fenceDevices().toList()) {
-            changed.addAll(split(device, device.instanceAttributes(), List.of()));
-        }
-        return Edit.put("Use templates", changed).apply(design);
+        return withTemplates(design, true);
     }
 
-    private static List<Element> split(Primitive device, List<NvSet> inherited, List<NvSet> own) {
-        String name = device.name() + "-template";
-        Template template = new Template(Designs.id(name), name, device.agent(), Optional.empty(), inherited, List.of(), List.of(),
-                Operations.NONE, Foreign.NONE);
-        return List.of(template, device.withAgent(AgentName.OF_TEMPLATE).withTemplate(Optional.of(name)).withInstanceAttributes(own));
+    private static Design withTemplates(Design design, boolean movesParameters) {
+        List<Element> changed = new ArrayList<>();
+        for (Primitive device : design.topology().fenceDevices().toList()) {
+            String name = device.name() + "-template";
+            List<NvSet> inherited = movesParameters ? device.instanceAttributes() : List.of();
+            List<NvSet> own = movesParameters ? List.of() : device.instanceAttributes();
+            changed.add(new Template(Designs.id(name), name, device.agent(), Optional.empty(), inherited, List.of(), List.of(),
+                    Operations.NONE, Foreign.NONE));
+            changed.add(device.withAgent(AgentName.OF_TEMPLATE).withTemplate(Optional.of(name)).withInstanceAttributes(own));
+        }
+        return Edit.put("Use templates", changed).apply(design);
     }
 }

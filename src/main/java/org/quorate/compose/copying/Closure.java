@@ -71,7 +71,7 @@ final class Closure {
         return wrapped.addAll(templates(wrapped)) ? of(wrapped) : wrapped;
     }
 
-    /// Returns the templates that copies of these objects use. Other resources can use them too, so they are not deleted with the objects.
+    /// Returns the templates that a copy of these objects needs. [#of] omits them, because Cut would delete their other resources too.
     List<ElementId> templates(Set<ElementId> ids) {
         Set<String> used = design.topology().all(Primitive.class)
                 .filter(primitive -> ids.contains(primitive.id()) && !design.topology().isFenceDevice(primitive))

@@ -133,7 +133,7 @@ public final class References {
         return device.wiring().flatMap(Primitive.Wiring::unit).filter(units::contains).filter(lost).isPresent();
     }
 
-    private Element withoutTargets(Element element) {
+    private Element withoutLostTargets(Element element) {
         return nodes.isEmpty() ? element : devices.withParameters(element, device -> FenceTargetEditor.INSTANCE.without(device, nodes));
     }
 
@@ -182,9 +182,9 @@ public final class References {
                             .withWitness(kept(lun.witness()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
-            case Primitive primitive -> withoutTargets(primitive.withWiring(primitive.wiring().map(wiring ->
+            case Primitive primitive -> withoutLostTargets(primitive.withWiring(primitive.wiring().map(wiring ->
                     new Primitive.Wiring(kept(wiring.unit()), kept(wiring.power()), keptPort(wiring.port())))));
-            case Template template -> withoutTargets(template);
+            case Template template -> withoutLostTargets(template);
             case Group group -> group.withMembers(keptNames(group.members()));
             case Clone clone -> clone.withReplicas(clone.replicas().stream().filter(each -> !nodes.contains(each.node())).toList());
             case FencingLevel level -> level.withDevices(keptNames(level.devices()));

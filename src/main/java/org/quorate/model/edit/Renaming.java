@@ -62,7 +62,7 @@ public final class Renaming {
         boolean node = element instanceof ClusterNode
                 || element instanceof Primitive primitive && primitive.isRemoteConnection() && !isOfAnother(elements, id, old);
         if (node) {
-            renamed = nodeRenamed(renamed, old, name);
+            renamed = nodeRenamedInAll(renamed, old, name);
         }
         Design after = inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
         return GoalReferences.renamed(elements, TaskReferences.renamed(after, element, name), element, name);
@@ -95,7 +95,7 @@ public final class Renaming {
                 return design;
             }
             boolean shared = isOfAnother(elements, vmResource, old.get());
-            Elements renamed = shared ? elements : nodeRenamed(elements, old.get(), name);
+            Elements renamed = shared ? elements : nodeRenamedInAll(elements, old.get(), name);
             Primitive primitive = renamed.find(vmResource, Primitive.class).orElseThrow();
             Primitive changed = primitive.withMetaAttributes(
                     NvSet.with(primitive.metaAttributes(), "remote-node", Optional.of(Value.of(name))));
@@ -155,7 +155,7 @@ public final class Renaming {
         };
     }
 
-    private static Elements nodeRenamed(Elements elements, String old, String name) {
+    private static Elements nodeRenamedInAll(Elements elements, String old, String name) {
         StoredDevices devices = new StoredDevices(elements);
         UnaryOperator<Primitive> targetsRenamed = device -> FenceTargetEditor.INSTANCE.renamed(device, old, name);
         return mapped(elements, element -> devices.withParameters(nodeRenamed(element, old, name), targetsRenamed));

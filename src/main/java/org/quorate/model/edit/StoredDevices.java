@@ -25,9 +25,13 @@ final class StoredDevices {
 
     /// Returns a fence device with the agent and the parameters that it inherits. Empty for other primitives.
     Optional<Primitive> effective(Primitive primitive) {
-        List<NvSet> parameters = new ArrayList<>(primitive.instanceAttributes());
-        primitive.template().map(templates::get).ifPresent(template -> parameters.addAll(template.instanceAttributes()));
-        return asDevice(primitive).map(device -> device.withInstanceAttributes(parameters));
+        return asDevice(primitive).map(this::withInheritedParameters);
+    }
+
+    private Primitive withInheritedParameters(Primitive device) {
+        List<NvSet> parameters = new ArrayList<>(device.instanceAttributes());
+        device.template().map(templates::get).ifPresent(template -> parameters.addAll(template.instanceAttributes()));
+        return device.withInstanceAttributes(parameters);
     }
 
     /// Returns the agent and the own parameters of a fence device or of its template. Empty for other objects.
