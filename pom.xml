@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <name>Quorate</name>
   <description>A topology designer for Pacemaker clusters</description>
 
