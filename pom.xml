@@ -13,8 +13,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The packages for Windows and macOS need jars that we could not get for JavaFX 27. -->
-    <javafx.version>26.0.2</javafx.version>
+    <javafx.version>27.0.1.1</javafx.version>
+    <!-- For Windows and macOS. Their jars of JavaFX 27 do not resolve; only those for Linux do. -->
+    <javafx.other.version>26.0.2</javafx.other.version>
     <jackson.version>3.3.1</jackson.version>
     <ikonli.version>12.4.0</ikonli.version>
     <elk.version>0.12.1</elk.version>
@@ -80,7 +81,11 @@
     <dependency><groupId>org.fxmisc.richtext</groupId><artifactId>richtextfx</artifactId><version>0.11.7</version></dependency>
     <dependency><groupId>org.fxmisc.flowless</groupId><artifactId>flowless</artifactId><version>0.7.4</version></dependency>
     <dependency><groupId>org.fxmisc.undo</groupId><artifactId>undofx</artifactId><version>2.1.1</version></dependency>
-    <dependency><groupId>org.reactfx</groupId><artifactId>reactfx</artifactId><version>2.0-M5</version></dependency>
+    <dependency>
+      <!-- RichTextFX needs ReactFX 2, which has only milestones. -->
+      <groupId>org.reactfx</groupId><artifactId>reactfx</artifactId><version>2.0-M6</version>
+      <exclusions><exclusion><groupId>org.openjfx</groupId><artifactId>javafx-swing</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId><version>1.5.3</version>
       <!-- for one measure of centrality -->
@@ -121,7 +126,7 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>1.5.1</version><scope>test</scope></dependency>
     <!-- From 1.10, jqwik restricts who may use it, and prints this into every test log. -->
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>1.9.3</version><scope>test</scope></dependency>
-    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-assertj3</artifactId><version>2.14.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-assertj3</artifactId><version>2.14.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.xmlunit</groupId><artifactId>xmlunit-core</artifactId><version>2.14.1</version><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
@@ -401,10 +406,16 @@
       <id>edit</id>
       <properties><maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation></properties>
     </profile>
+    <profile>
+      <id>outside-linux</id>
+      <activation><os><name>!Linux</name></os></activation>
+      <properties><javafx.version>${javafx.other.version}</javafx.version></properties>
+    </profile>
     <!-- JavaFX for another system, such as -Dquorate.platform=win. With JavaFX's own javafx.platform, Maven 3.10 omits its jars. -->
     <profile>
       <id>other-platform</id>
       <activation><property><name>quorate.platform</name></property></activation>
+      <properties><javafx.version>${javafx.other.version}</javafx.version></properties>
       <dependencies>
         <dependency>
           <groupId>org.openjfx</groupId><artifactId>javafx-base</artifactId><version>${javafx.version}</version>

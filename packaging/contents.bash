@@ -49,8 +49,20 @@ copy_contents() {
     else
         mvn -B -q dependency:copy-dependencies -DincludeScope=runtime "-Dquorate.platform=$2" "-DoutputDirectory=$1/lib"
         compgen -G "$1/lib/javafx-graphics-*-$2.jar" > /dev/null || fail "Maven did not provide JavaFX for $2."
-        sed -i "/^javafx-/s/-linux.*\.jar/-$2.jar/" "$1/doc/third-party.txt"
+        local javafx
+        javafx=$(sed -n 's|.*<javafx.other.version>\(.*\)<.*|\1|p' pom.xml)
+        sed -i -E -e "s/^(javafx-[a-z]+)-[0-9.]*[0-9]/\1-$javafx/" -e "/^javafx-/s/-linux.*\.jar/-$2.jar/" \
+            -e "s/(org\.openjfx:javafx-[a-z]+):.*/\1:$javafx/" "$1/doc/third-party.txt"
+        check_javafx "$1" "$javafx"
     fi
+}
+
+# check_javafx FOLDER VERSION: the window is built with a newer JavaFX than Windows and macOS get, and must use nothing that theirs lacks.
+check_javafx() {
+    [[ ! -d $work/javafx-check ]] || return 0
+    find src/main/java/org/quorate/app -name '*.java' > "$work/window-sources"
+    "$jdk/bin/javac" -nowarn -proc:none -d "$work/javafx-check" -cp "$1/quorate.jar:$1/lib/*" "@$work/window-sources" ||
+        fail "The window does not compile with JavaFX $2."
 }
 
 # link_runtime JDK FOLDER [JLINK-OPTION...]
