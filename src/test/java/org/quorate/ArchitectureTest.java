@@ -12,7 +12,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -202,19 +201,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NO_CYCLES_AT_THE_TOP = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();
 
-    /// The released class `Rules` lists the catalogues of the sub-packages of `rules`, which use their parent.
     @ArchTest
-    static final ArchRule NO_CYCLES = slices().matching("org.quorate.(**)")
-            .that(DescribedPredicate.describe("are not below rules", slice -> !slice.getNamePart(1).startsWith("rules.")))
-            .should().beFreeOfCycles();
-
-    /// Every type that `Facts` returns would become part of the rule API.
-    @ArchTest
-    static void theRuleApiHasOnlyReleasedTypes(JavaClasses classes) throws IOException {
-        List<String> released = Files.readAllLines(Path.of("src/test/resources/releases/022f64711/rule-api/types.txt"));
-
-        assertThat(RuleApi.types(classes)).as("see \"Add a fact\" in docs/extending.md").containsExactlyInAnyOrderElementsOf(released);
-    }
+    static final ArchRule NO_CYCLES = slices().matching("org.quorate.(**)").should().beFreeOfCycles();
 
     @Test
     void newFactsGoIntoSubPackagesOfAnalysis() throws IOException {

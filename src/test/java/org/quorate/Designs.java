@@ -143,18 +143,18 @@ public final class Designs {
     /// The CIB's entry of a remote or guest node, with the capacity `name=value` if both are given.
     public Designs entry(String node, String... capacity) {
         List<NvSet> utilization = capacity.length == 0 ? List.of() : List.of(NvSet.of(Nv.of(capacity[0], capacity[1])));
-        return with(new RemoteNodeEntry(fresh(node + "-entry"), node, List.of(), utilization, Foreign.NONE));
+        return with(new RemoteNodeEntry(fresh(node + "-entry"), node, List.of(), utilization, Foreign.NONE, Optional.empty()));
     }
 
     // the machine room
 
     public Designs site(String name) {
-        return with(new Site(fresh(name), name));
+        return with(new Site(fresh(name), name, Optional.empty()));
     }
 
     public Designs siteLink(String from, String to, double roundTrip) {
         String name = from + "-" + to;
-        return with(new SiteLink(fresh(name), name, id(from), id(to), Optional.of(roundTrip)));
+        return with(new SiteLink(fresh(name), name, id(from), id(to), Optional.of(roundTrip), List.of()));
     }
 
     public Designs rack(String name) {
@@ -179,7 +179,7 @@ public final class Designs {
     }
 
     public Designs switches(String name, String... networks) {
-        return with(new Switch(fresh(name), name, Optional.empty(), ids(networks), List.of()));
+        return with(new Switch(fresh(name), name, Optional.empty(), ids(networks), List.of(), List.of()));
     }
 
     /// `host1` to `hostN`, hypervisors, with cluster nodes `node1` to `nodeN` on them.
@@ -219,7 +219,8 @@ public final class Designs {
     /// A management controller on a network, through a switch.
     public Designs controller(String host, String address, String network, String through) {
         return change(Host.class, host, each -> each.withController(Optional.of(new ManagementController(
-                Optional.of(address), Optional.of(new Port(id(network), Optional.of(id(through)), Optional.empty())), Optional.empty()))));
+                Optional.of(address), Optional.of(new Port(id(network), Optional.of(id(through)), Optional.empty())), Optional.empty(),
+                        Optional.empty()))));
     }
 
     /// A virtual machine that the cluster does not manage.
@@ -302,7 +303,7 @@ public final class Designs {
     }
 
     public Designs clone(String name, String child) {
-        return with(new Clone(fresh(name), name, Optional.empty(), child, List.of(), List.of(), false, Foreign.NONE));
+        return with(new Clone(fresh(name), name, Optional.empty(), child, List.of(), List.of(), false, List.of(), Foreign.NONE));
     }
 
     /// An instance attribute of a primitive.

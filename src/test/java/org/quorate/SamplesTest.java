@@ -31,7 +31,7 @@ import org.quorate.model.TypicalTimes;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
@@ -82,7 +82,7 @@ class SamplesTest {
         DesignText.Parsed sample = DesignFile.read(file(template));
 
         assertThat(sample.warnings()).isEmpty();
-        assertThat(new Checker(Rules.standard()).check(sample.design()).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(sample.design()).findings())
                 .filteredOn(finding -> finding.severity() != Severity.INFO).isEmpty();
     }
 
@@ -90,7 +90,7 @@ class SamplesTest {
     @FieldSource("WITHOUT_TEMPLATE")
     void theShortOneIsFreeOfFindingsAndInTheProgramsOwnForm(String name) throws IOException, UnusableFileException {
         DesignText.Parsed sample = DesignFile.read(Path.of("samples", name));
-        assertThat(new Checker(Rules.standard()).check(sample.design()).findings()).isEmpty();
+        assertThat(new Checker(RuleCatalogue.standard()).check(sample.design()).findings()).isEmpty();
         assertThat(DesignText.format(sample)).isEqualTo(sample.comments().text());
     }
 
@@ -108,7 +108,7 @@ class SamplesTest {
         Design design = DesignFile.read(sample).design();
 
         assertThat(design.topology().all(ClusterNode.class)).allMatch(node -> node.platform().isPresent());
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         Facts facts = Facts.of(design.topology());
         assertThat(DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result().unjudged()).isEmpty();
     }
@@ -118,7 +118,7 @@ class SamplesTest {
         Path folder = Path.of("samples", "review-me");
         Design design = Importer.read(List.of(text(folder.resolve("cib.xml")), text(folder.resolve("corosync.conf"))), false).design();
 
-        assertThat(new Checker(Rules.standard()).check(design).findings()).extracting(Finding::rule).contains(
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).extracting(Finding::rule).contains(
                 "QUO-19", "QUO-22", "NET-04", "NET-08", "FEN-09", "FEN-11", "FEN-21", "REM-01", "REM-06", "REM-19");
     }
 

@@ -98,7 +98,7 @@ public final class Facts {
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
-        fencingMatrix = new Lazy<>(() -> FencingMatrix.of( fencePaths(), nodes(), resources(), locations()));
+        fencingMatrix = new Lazy<>(() -> FencingMatrix.of(this));
         links = new Lazy<>(() -> Links.of(topology, software, this::members));
         faultTree = new Lazy<>(() -> FaultTreeReading.of(this));
         failureDomains = new Lazy<>(() -> FailureDomains.of(topology, faultTree()));

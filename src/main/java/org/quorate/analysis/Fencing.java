@@ -186,17 +186,7 @@ public final class Fencing {
 
     /// Whether several nodes are fenced at a time. That is the default in Pacemaker 3 and on RHEL.
     public boolean isConcurrent() {
-        return isConcurrent(Optional.empty());
-    }
-
-    /// Part of the released rule API. Use [#isConcurrent()].
-    public boolean isConcurrent(Optional<String> pacemaker) {
-        return concurrency().map(CibBoolean::isTrue).orElseGet(() -> version(pacemaker).isAtLeast("3") || isOfRhel());
-    }
-
-    /// Part of the released rule API. Use [Facts#version()].
-    public PacemakerVersion version(Optional<String> pacemaker) {
-        return pacemaker.isEmpty() ? software.pacemaker() : PacemakerVersion.of(topology, pacemaker);
+        return concurrency().map(CibBoolean::isTrue).orElseGet(() -> software.pacemaker().isAtLeast("3") || isOfRhel());
     }
 
     /// Whether Pacemaker is that of RHEL 8.1 or later, or of a rebuild of it: by the version that the CIB names, else by the platforms of all nodes.

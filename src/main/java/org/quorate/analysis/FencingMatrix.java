@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.effect.NodeMachines;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
@@ -24,15 +25,22 @@ public record FencingMatrix(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    static FencingMatrix of(FencePaths paths, Nodes nodes, Resources resources, Locations locations) {
+    public static FencingMatrix of(Facts facts) {
+        return facts.keep(FencingMatrix.class, () -> compute(facts));
+    }
+
+    private static FencingMatrix compute(Facts facts) {
+        Nodes nodes = facts.nodes();
         List<Row> rows = new ArrayList<>();
         List<Row> byDevice = nodes.all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .<Row>map(paths::row).toList();
+                .<Row>map(facts.fencePaths()::row).toList();
         rows.addAll(byDevice);
         Map<ElementId, Primitive> machines = new HashMap<>();
-        resources.all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> primitive.guestNode().isPresent())
+        facts.resources().all().filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .filter(primitive -> primitive.guestNode().isPresent())
                 .forEach(primitive -> machines.put(primitive.id(), primitive));
-        nodes.of(Node.Kind.GUEST).forEach(guest -> rows.add(withHost(guest, Optional.ofNullable(machines.get(guest.element())), byDevice, locations)));
+        nodes.of(Node.Kind.GUEST).forEach(guest -> rows.add(withHost(facts, guest, Optional.ofNullable(machines.get(guest.element())),
+                byDevice)));
         return new FencingMatrix(rows);
     }
 
@@ -62,10 +70,16 @@ public record FencingMatrix(List<Row> rows) {
                 .filter(reason -> reason.cause().kind() != Verdict.Kind.UNKNOWN || reason.cause() == Verdict.Cause.TARGETS_UNKNOWN).toList());
     }
 
-    private static Row withHost(Node guest, Optional<Primitive> vm, List<Row> hosts, Locations locations) {
-        return new WithHost(guest, vm.map(Primitive::name).orElse(guest.name()), hosts.stream()
-                .filter(row -> row.node().isClusterNode() && vm
-                        .filter(primitive -> locations.allows(primitive, row.node())).isPresent()).toList());
+    private static Row withHost(Facts facts, Node guest, Optional<Primitive> vm, List<Row> others) {
+        List<Row> hosts = others.stream()
+                .filter(row -> row.node().isClusterNode() && vm.isPresent() && facts.locations().allows(vm.get(), row.node())).toList();
+        return new WithHost(guest, vm.map(Primitive::name).orElse(guest.name()), hosts, missOfGuest(facts, guest));
+    }
+
+    /// Returns why a guest node keeps running when Pacemaker stops its VM, or fences the host of that VM.
+    public static Optional<Verdict.Reason> missOfGuest(Facts facts, Node guest) {
+        return NodeMachines.of(facts).otherThanStated(guest).map(other -> new Verdict.Reason(Verdict.Cause.OTHER_MACHINE,
+                "the address of guest node %s belongs to another VM, %s".formatted(guest.name(), other.name())));
     }
 
     /// The row of the first node with that name.
@@ -181,15 +195,19 @@ public record FencingMatrix(List<Row> rows) {
     ///
     /// @param vm    the name of the VM's resource
     /// @param hosts the cluster nodes on which the VM may start
-    public record WithHost(Node node, String vm, List<Row> hosts) implements Row {
+    /// @param miss  why the node keeps running when that VM is stopped
+    public record WithHost(Node node, String vm, List<Row> hosts, Optional<Verdict.Reason> miss) implements Row {
 
         public WithHost {
             hosts = List.copyOf(hosts);
         }
 
-        /// The worst of its hosts' verdicts.
+        /// The worst of its hosts' verdicts, if the node stops with its VM.
         @Override
         public Verdict verdict() {
+            if (miss.isPresent()) {
+                return new Verdict(List.of(miss.get()));
+            }
             if (hosts.isEmpty()) {
                 return Verdict.of(Verdict.Cause.NO_HOST, vm + " has no eligible node");
             }

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Lets a front end follow and cancel the work on a thread. The monitor is bound to the thread, because it cannot pass through the
-/// released rule API.
+/// Lets a front end follow and cancel the work on a thread. The monitor is bound to the thread, so that rules and facts need no
+/// parameter for it.
 public final class LongWork {
 
     /// Is called from any thread.

@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.OptionHistory;
-import org.quorate.model.TargetVersions;
-import org.quorate.model.Topology;
 
 /// A Pacemaker version as far as it is known: a release such as 2.1.7, a series such as 2.1, or no number at all.
 public record PacemakerVersion(List<Integer> numbers) implements OptionHistory.Version {
@@ -32,12 +30,6 @@ public record PacemakerVersion(List<Integer> numbers) implements OptionHistory.V
     public static PacemakerVersion parse(String text) {
         Matcher found = NUMBERS.matcher(text);
         return found.find() ? new PacemakerVersion(Stream.of(found.group(1).split("\\.")).map(Integer::valueOf).toList()) : UNKNOWN;
-    }
-
-    /// Part of the released rule API. Use [Facts#version()].
-    public static PacemakerVersion of(Topology topology, Optional<String> target) {
-        TargetVersions own = topology.target();
-        return new ClusterSoftware(topology.withTarget(new TargetVersions(target.or(own::pacemaker), own.pcs()))).pacemaker();
     }
 
     /// Returns the series that a `crm_feature_set` requires. An older feature set is no evidence, because later versions read it too.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,7 +77,7 @@ public final class PossibleAttributes {
                     .toList();
             entries.add(
                     new RemoteNodeEntry(ElementId.of("possible-attributes." + entries.size()), node.name(), List.of(NvSet.of(attributes)),
-                            List.of(NvSet.of(entries.size() < withCapacity ? capacities : List.of())), Foreign.NONE));
+                            List.of(NvSet.of(entries.size() < withCapacity ? capacities : List.of())), Foreign.NONE, Optional.empty()));
         }
         return topology.withElements(topology.elements().with(entries.stream().map(this::merged).toList()));
     }

@@ -45,7 +45,7 @@ public record SharedVolume(Lun lun, List<ElementId> copies) {
                 continue;
             }
             Lun unknown = new Lun(topology.find(storage).map(Element::name).orElse(storage.value()), Optional.empty(), Optional.empty(),
-                    List.of());
+                    List.of(), List.of(), Optional.empty());
             List<SharedVolume> possible = volumes.stream().filter(volume -> sbdDisks.stream().noneMatch(volume::holds))
                     .filter(volume -> volume.copies.contains(storage))
                     .map(volume -> new SharedVolume(unknown.withWitness(volume.lun.witness()), volume.copies)).distinct().toList();

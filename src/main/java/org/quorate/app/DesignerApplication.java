@@ -22,7 +22,7 @@ import org.quorate.lesson.Attempts;
 import org.quorate.lesson.Progress;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.profile.Places;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The JavaFX application: what all windows share, and the first of them.
 public final class DesignerApplication extends Application {
@@ -36,7 +36,7 @@ public final class DesignerApplication extends Application {
         SettingsFile settings = new SettingsFile(places.settings());
         Program program = new Program(new Themes(settings.get().theme()), background, Platform::runLater, writer, settings,
                 new RecoveryFolder(places.recovery()), new OpenFiles(places.openFiles()), new Portraits(places.portraits()),
-                new Keys(settings.get().keys()), Rules.standard(), InstantSource.system(),
+                new Keys(settings.get().keys()), RuleCatalogue.standard(), InstantSource.system(),
                 new Attempts(places.attempts(), new Progress(Optional.of(places.lessons()))), new RunningCluster(List.of("ssh"), false),
                 WindowDialogs::new);
         List<Path> files = getParameters().getRaw().stream().map(Path::of).toList();

@@ -32,7 +32,7 @@ import org.quorate.app.widget.theme.Themes;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.lesson.Attempts;
 import org.quorate.lesson.Progress;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Takes pictures of the real window: `java -cp ... org.quorate.app.Screenshot OUT.png WIDTHxHEIGHT light|dark|high_contrast [DESIGN [SELECT [STEP...]]]`,
 /// or `@FILE` with a line of such words for each picture. SELECT is the name of an object (or `-`). A step is the id of a panel to open, `run:COMMAND`,
@@ -101,7 +101,7 @@ public final class Screenshot {
             Themes themes = new Themes(Theme.parse(args.get(2)).orElse(Theme.LIGHT));
             Program program = new Program(themes, background, Platform::runLater, background, new SettingsFile(own.resolve("settings")),
                     new RecoveryFolder(own.resolve("recovery")), new OpenFiles(own.resolve("open")),
-                    new Portraits(own.resolve("recent")), new Keys(Map.of()), Rules.standard(), InstantSource.system(),
+                    new Portraits(own.resolve("recent")), new Keys(Map.of()), RuleCatalogue.standard(), InstantSource.system(),
                     new Attempts(own.resolve("attempts"), new Progress(Optional.of(own.resolve("lessons")))), new RunningCluster(List.of("ssh"), false),
                     WindowDialogs::new);
             DesignerWindow window = new DesignerWindow(stage, program);

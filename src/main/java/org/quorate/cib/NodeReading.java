@@ -54,7 +54,7 @@ final class NodeReading {
         Foreign foreign = reading.foreign(name, node, USUAL);
         String id = Objects.requireNonNull(node.id);
         return new RemoteNodeEntry(reading.newId(RemoteNodeEntry.class, name), name, attributes(node), utilization(node),
-                id.equals(name) ? foreign : with(foreign, "id", id));
+                id.equals(name) ? foreign : with(foreign, "id", id), Optional.empty());
     }
 
     private List<NvSet> attributes(XmlCib.Node node) {

@@ -16,6 +16,7 @@ import org.quorate.model.Group;
 import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
+import org.quorate.model.TypicalTimes;
 
 /// The section `<resources>`.
 final class ResourceReading {
@@ -118,7 +119,7 @@ final class ResourceReading {
         elements.add(new Primitive(reading.newId(Primitive.class, name), name, agent(primitive).orElse(AgentName.OF_TEMPLATE),
                 Optional.ofNullable(primitive.template), Optional.ofNullable(primitive.description), sets.instanceAttributes(name, primitive),
                 sets.metaAttributes(name, primitive), sets.utilization(name, primitive), operations(name, primitive), Optional.empty(),
-                Optional.empty(), foreign(name, primitive)));
+                Optional.empty(), foreign(name, primitive), TypicalTimes.UNKNOWN));
     }
 
     private void template(XmlResources.Template template) {
@@ -150,7 +151,7 @@ final class ResourceReading {
         String name = Objects.requireNonNull(clone.id);
         XmlObject child = (XmlObject) contents(clone).findFirst().orElseThrow();
         elements.add(new Clone(reading.newId(Clone.class, name), name, Optional.ofNullable(clone.description), child.id().orElseThrow(),
-                sets.instanceAttributes(name, clone), sets.metaAttributes(name, clone), clone instanceof XmlResources.Master,
+                sets.instanceAttributes(name, clone), sets.metaAttributes(name, clone), clone instanceof XmlResources.Master, List.of(),
                 reading.foreign(name, clone, USUAL_IN_CLONE)));
         if (child instanceof XmlResources.Primitive primitive) {
             primitive(primitive);

@@ -36,6 +36,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.found.FoundState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -109,7 +110,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private int check() throws Refusal, IOException, UnusableFileException {
         // loading the rules and reading the designs take about as long, and neither needs the other
-        CompletableFuture<Rules> loading = CompletableFuture.supplyAsync(Rules::standard);
+        CompletableFuture<Rules> loading = CompletableFuture.supplyAsync(RuleCatalogue::standard);
         CheckInput input = CheckInput.read(partly.reading(files), inputs);
         List<Exception> refused = input.refused();
         Optional<String> shortfall = input.log().shortfall();

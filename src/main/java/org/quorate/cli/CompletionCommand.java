@@ -13,7 +13,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.quorate.blueprint.Blueprints;
 import org.quorate.cli.output.Streams;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -101,7 +101,7 @@ final class CompletionCommand implements Callable<Integer> {
             return Stream.of(argument.type().getEnumConstants()).map(word -> word.toString().toLowerCase(Locale.ROOT)).toList();
         }
         return switch (argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel()) {
-            case "RULE" -> Rules.standard().ids();
+            case "RULE" -> RuleCatalogue.standard().ids();
             case "--template" -> NewCommand.names(Blueprints.load(List.of()));
             case "--format" -> ExportCommand.formats();
             default -> null;

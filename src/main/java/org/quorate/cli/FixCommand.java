@@ -29,8 +29,8 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.GoalSummary;
-import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.safety.Price;
@@ -90,7 +90,7 @@ final class FixCommand implements Callable<Integer> {
         List<String> more = only.stream().filter(FileNames::isFile).toList();
         only = only.stream().filter(name -> !more.contains(name)).toList();
         DesignFiles.Named design = files.readOne(Stream.concat(Stream.of(input), more.stream()).toList());
-        Checker checker = design.checkedBy(profiling.checker(Rules.standard(), design.design(), input));
+        Checker checker = design.checkedBy(profiling.checker(RuleCatalogue.standard(), design.design(), input));
         for (String rule : only) {
             checker.rules().page(rule).orElseThrow(() -> new Refusal("Rule " + rule + " does not exist. Use 'quorate rules' to list the rules."));
         }

@@ -17,6 +17,7 @@ import org.quorate.profile.Places;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -60,7 +61,7 @@ final class ProfileOption {
     /// The same, but a prediction continues without a broken profile that was not given with the option. `check` reports that profile.
     Checker checkerForPrediction(Design design, String file) throws IOException, UnusableFileException {
         try {
-            return checker(Rules.standard(), design, file);
+            return checker(RuleCatalogue.standard(), design, file);
         } catch (IOException | UnusableFileException unusable) {
             if (profile != null) {
                 throw unusable;
@@ -86,11 +87,11 @@ final class ProfileOption {
     }
 
     private static Profiles withoutOption() {
-        return new Profiles(Rules.standard(), Optional.empty(), Places.ofUser().profile());
+        return new Profiles(RuleCatalogue.standard(), Optional.empty(), Places.ofUser().profile());
     }
 
     /// The rules that count for every design.
     Rules rules() throws IOException, UnusableFileException {
-        return checker(Rules.standard(), Design.EMPTY, "").rules();
+        return checker(RuleCatalogue.standard(), Design.EMPTY, "").rules();
     }
 }

@@ -21,7 +21,8 @@ public final class RemotePlatforms {
     /// Returns the entry of a node, or a new one that is not in the design yet.
     public static RemoteNodeEntry entry(Topology topology, String node) {
         return topology.named(RemoteNodeEntry.class, node).orElseGet(() -> new RemoteNodeEntry(
-                NaturalId.free(topology.elements(), RemoteNodeEntry.class, node), node, List.of(), List.of(), Foreign.NONE));
+                NaturalId.free(topology.elements(), RemoteNodeEntry.class, node), node, List.of(), List.of(), Foreign.NONE, Optional
+                        .empty()));
     }
 
     public static Edit set(String node, Optional<String> platform) {

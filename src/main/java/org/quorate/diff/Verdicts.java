@@ -69,7 +69,7 @@ final class Verdicts {
                         new Verdict("Cluster start", Severity.ERROR, "No node comes online. " + reason + ".", 1, List.of())));
         all.put("quorum", new Verdict("Quorum", Severity.WARNING, quorum.allowance(), -quorum.tolerated().orElse(-1), List.of()));
         CheckResult found = checker.check(design, facts,
-                id -> scope.rules().test(id) || checker.rules().check(id).filter(rule -> !rule.suppresses().isEmpty()).isPresent());
+                id -> scope.rules().test(id) || checker.rules().canSuppress(id));
         check = DesignCheck.of(checker, design, facts).reporting(found);
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
@@ -85,7 +85,7 @@ final class Verdicts {
     /// Findings of one rule about the same objects count as one, so that a change of their case is neither a gain nor a loss.
     private String key(Finding finding) {
         FindingId id = finding.id();
-        List<?> setting = List.of(id.caseId(), id.option().map(OptionHistory::commonName), id.value(), id.substitute());
+        List<?> setting = List.of(id.caseId(), id.option().map(OptionHistory::commonName), id.value(), id.failure());
         return id.rule() + " " + (id.subjects().isEmpty() ? setting : successors(id.subjects()));
     }
 

@@ -23,20 +23,9 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
                       List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target,
                       Set<Trait> traits, List<Finding> parts, Optional<Counterexample> counterexample) {
 
-    /// This constructor is part of the released rule API.
-    public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
-                   Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target, Set<Trait> traits,
-                   List<Finding> parts) {
-        this(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, parts, Optional.empty());
-    }
-
-    public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
-            Optional<Edit> meant, boolean each) {
-        this(rule, severity, message, subjects, because, fixes, meant, each, Optional.empty(), FindingTarget.of(subjects), Set.of(), List.of());
-    }
-
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes) {
-        this(rule, severity, message, subjects, because, fixes, Optional.empty(), false);
+        this(rule, severity, message, subjects, because, fixes, Optional.empty(), false, Optional.empty(), FindingTarget.of(subjects),
+                Set.of(), List.of(), Optional.empty());
     }
 
     public Finding {
@@ -91,6 +80,6 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
     /// Returns its identity. The records of two checks differ, because edits are never equal.
     public FindingId id() {
         return new FindingId(rule, caseId, subjects, target.option(), target.value(),
-                has(Trait.UNCLASSIFIED) ? Optional.of(message) : counterexample.map(example -> example.risks().getFirst().failure()));
+                counterexample.map(example -> example.risks().getFirst().failure()));
     }
 }

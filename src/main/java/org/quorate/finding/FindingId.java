@@ -7,9 +7,9 @@ import org.quorate.model.ElementId;
 
 /// Identifies the same finding in two checks, even if its wording or its numbers differ. Different findings have different ids.
 ///
-/// @param substitute stands in for the case of a finding with [Trait#UNCLASSIFIED]; the failure of a missed goal; else empty
+/// @param failure the failure of a missed goal; else empty
 public record FindingId(String rule, Optional<String> caseId, List<ElementId> subjects, Optional<String> option, Optional<String> value,
-        Optional<String> substitute) {
+        Optional<String> failure) {
 
     public FindingId {
         subjects = List.copyOf(subjects);
@@ -21,6 +21,6 @@ public record FindingId(String rule, Optional<String> caseId, List<ElementId> su
     }
 
     private FindingId withSubjects(List<ElementId> others) {
-        return new FindingId(rule, caseId, others, option, value, substitute);
+        return new FindingId(rule, caseId, others, option, value, failure);
     }
 }

@@ -30,9 +30,6 @@ public enum Trait {
     SINGLE_LINK,
     /// Advice that applies to most clusters. It is listed after the other findings of its severity, in one line.
     GENERAL_ADVICE,
-    /// A custom rule has specified neither case nor option, like all rules that were built against the released API. Only the message
-    /// distinguishes its findings.
-    UNCLASSIFIED,
     /// Quorum tolerates fewer node failures than required. Goals that are missed for this reason appear under the finding.
     TOO_FEW_VOTES,
     /// No partition has a majority after the failure of its objects.

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.quorate.finding.FindingId;
 import org.quorate.model.Scenario;
 import org.quorate.rules.RulePage;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.ScenarioRun;
 
 /// One thing that a design has to be like.
@@ -81,6 +81,6 @@ public record Goal(String text, Optional<String> actual, Optional<String> rule, 
 
     /// The title of its rule.
     public Optional<String> title() {
-        return rule.flatMap(Rules.standard()::page).map(RulePage::title);
+        return rule.flatMap(RuleCatalogue.standard()::page).map(RulePage::title);
     }
 }

@@ -31,7 +31,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Scenario;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A lesson as text.
 ///
@@ -39,7 +39,7 @@ import org.quorate.rules.Rules;
 /// @param root the tree that was read
 record LessonText(String name, Lesson lesson, Mapping root) {
 
-    private static final List<String> RULES = Rules.standard().ids();
+    private static final List<String> RULES = RuleCatalogue.standard().ids();
 
     /// an entry of a design, as it is
     private static final Form<Mapping> ENTRY = new Form<>() {

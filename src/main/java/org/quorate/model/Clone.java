@@ -17,12 +17,6 @@ public record Clone(ElementId id, String name, Optional<String> description, Str
         replicas = List.copyOf(replicas);
     }
 
-    /// This constructor is part of the released rule API.
-    public Clone(ElementId id, String name, Optional<String> description, String child, List<NvSet> instanceAttributes,
-                 List<NvSet> metaAttributes, boolean master, Foreign foreign) {
-        this(id, name, description, child, instanceAttributes, metaAttributes, master, List.of(), foreign);
-    }
-
     public Clone withReplicas(List<Replica> newReplicas) {
         return new Clone(id, name, description, child, instanceAttributes, metaAttributes, master, newReplicas, foreign);
     }

@@ -6,17 +6,12 @@ import java.util.List;
 /// one is seen not to touch the others (by identity).
 public record Design(Info info, Topology topology, Diagram diagram, Settings settings, List<Scenario> scenarios, List<ServiceGoal> goals) {
 
-    public static final Design EMPTY = new Design(Info.EMPTY, Topology.EMPTY, Diagram.EMPTY, Settings.DEFAULT, List.of());
+    public static final Design EMPTY = new Design(Info.EMPTY, Topology.EMPTY, Diagram.EMPTY, Settings.DEFAULT, List.of(), List.of());
 
     public Design {
         topology = topology.withTarget(new TargetVersions(info.pacemaker(), info.pcs()));
         scenarios = List.copyOf(scenarios);
         goals = List.copyOf(goals);
-    }
-
-    /// This constructor is part of the released rule API.
-    public Design(Info info, Topology topology, Diagram diagram, Settings settings, List<Scenario> scenarios) {
-        this(info, topology, diagram, settings, scenarios, List.of());
     }
 
     /// Returns a design with a topology and its target versions, on which edits can be tried.

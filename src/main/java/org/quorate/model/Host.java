@@ -22,17 +22,10 @@ public record Host(ElementId id, String name, Optional<ElementId> place, List<Po
         resolves = Ordered.copyOf(resolves);
     }
 
-    /// A host whose interfaces are not known. This constructor is part of the released rule API.
-    public Host(ElementId id, String name, Optional<ElementId> place, List<PowerSupply> supplies, List<Port> ports,
-                Optional<ManagementController> controller, Optional<String> watchdog, Optional<Integer> cores, Optional<Integer> memory,
-                Optional<String> hypervisor) {
-        this(id, name, place, supplies, ports, controller, watchdog, cores, memory, hypervisor, Map.of(), Map.of());
-    }
-
     /// A host of which nothing but the name is known.
     public static Host named(ElementId id, String name) {
         return new Host(id, name, Optional.empty(), List.of(), List.of(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), Map.of());
     }
 
     @Override

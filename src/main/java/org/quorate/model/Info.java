@@ -12,21 +12,10 @@ import java.util.Optional;
 public record Info(String title, String author, String revision, String notes, List<OutsideTask> listedTasks, Optional<String> pacemaker,
                    Optional<String> pcs) {
 
-    public static final Info EMPTY = new Info("", "", "", "", Optional.empty(), Optional.empty());
+    public static final Info EMPTY = new Info("", "", "", "", List.of(), Optional.empty(), Optional.empty());
 
     public Info {
         listedTasks = List.copyOf(listedTasks);
-    }
-
-    /// This constructor is part of the released rule API.
-    public Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs,
-            List<String> outside) {
-        this(title, author, revision, notes, outside.stream().map(OutsideTask::before).toList(), pacemaker, pcs);
-    }
-
-    /// This constructor is part of the released rule API.
-    public Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs) {
-        this(title, author, revision, notes, pacemaker, pcs, List.of());
     }
 
     /// Returns the tasks outside the cluster, in the order in which they are due.

@@ -16,10 +16,6 @@ public record Intentions(Optional<Integer> survive, Optional<Integer> failOver, 
                          Optional<Integer> guestMemory, Optional<Integer> guestCpus, Optional<Integer> headroomNodes,
                          Optional<Integer> headroomRacks) {
 
-    public static final Intentions NONE = new Intentions(Optional.empty(), Optional.empty(), false, false);
-
-    /// This constructor is part of the released rule API.
-    public Intentions(Optional<Integer> survive, Optional<Integer> failOver, boolean liveMigration, boolean siteFailOver) {
-        this(survive, failOver, liveMigration, siteFailOver, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-    }
+    public static final Intentions NONE = new Intentions(Optional.empty(), Optional.empty(), false, false, Optional.empty(),
+            Optional.empty(), Optional.empty(), Optional.empty());
 }

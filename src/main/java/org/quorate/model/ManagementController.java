@@ -11,10 +11,9 @@ import java.util.Optional;
 public record ManagementController(Optional<String> address, Optional<Port> port, Optional<ElementId> power,
                                    Optional<Integer> sharedPort) {
 
-    /// A BMC that shares no port. This constructor is part of the released rule API.
-    public ManagementController(Optional<String> address, Optional<Port> port, Optional<ElementId> power) {
-        this(address, port, power, Optional.empty());
-    }
+    /// A BMC whose address, port and power source are not known.
+    public static final ManagementController UNKNOWN =
+            new ManagementController(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     public ManagementController withAddress(Optional<String> newAddress) {
         return new ManagementController(newAddress, port, power, sharedPort);

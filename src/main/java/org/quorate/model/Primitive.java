@@ -22,20 +22,12 @@ public record Primitive(ElementId id, String name, AgentName agent, Optional<Str
         utilization = List.copyOf(utilization);
     }
 
-    /// A primitive whose times are unknown. This constructor is part of the released rule API.
-    public Primitive(ElementId id, String name, AgentName agent, Optional<String> template, Optional<String> description,
-                     List<NvSet> instanceAttributes, List<NvSet> metaAttributes, List<NvSet> utilization, Operations operationSet,
-                     Optional<ElementId> machine, Optional<Wiring> wiring, Foreign foreign) {
-        this(id, name, agent, template, description, instanceAttributes, metaAttributes, utilization, operationSet, machine, wiring,
-                foreign, TypicalTimes.UNKNOWN);
-    }
-
     /// A primitive that is made from no template.
     public Primitive(ElementId id, String name, AgentName agent, Optional<String> description, List<NvSet> instanceAttributes,
                      List<NvSet> metaAttributes, List<NvSet> utilization, List<Operation> operations, Optional<ElementId> machine,
                      Optional<Wiring> wiring, Foreign foreign) {
         this(id, name, agent, Optional.empty(), description, instanceAttributes, metaAttributes, utilization, Operations.of(operations),
-                machine, wiring, foreign);
+                machine, wiring, foreign, TypicalTimes.UNKNOWN);
     }
 
     /// A primitive with its agent's defaults.

@@ -16,9 +16,9 @@ public record RemoteNodeEntry(ElementId id, String name, List<NvSet> attributes,
         utilization = List.copyOf(utilization);
     }
 
-    /// An entry without a platform. This constructor is part of the released rule API.
-    public RemoteNodeEntry(ElementId id, String name, List<NvSet> attributes, List<NvSet> utilization, Foreign foreign) {
-        this(id, name, attributes, utilization, foreign, Optional.empty());
+    /// Creates an entry that has no settings yet.
+    public static RemoteNodeEntry empty(ElementId id, String name) {
+        return new RemoteNodeEntry(id, name, List.of(), List.of(), Foreign.NONE, Optional.empty());
     }
 
     /// An entry that states only a platform is not exported.

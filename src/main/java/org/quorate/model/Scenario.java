@@ -39,13 +39,7 @@ public record Scenario(String name, String description, List<List<String>> steps
         public static final Expectation NONE = new Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of());
 
         public Expectation(Optional<Boolean> quorate, Map<String, String> runs, List<String> stopped, List<String> fenced, List<String> unfenceable) {
-            this(quorate, runs, stopped, fenced, unfenceable, false, Optional.empty());
-        }
-
-        /// This constructor is part of the released rule API.
-        public Expectation(Optional<Boolean> quorate, Map<String, String> runs, List<String> stopped, List<String> fenced,
-                           List<String> unfenceable, boolean nobodyFenced, Optional<Integer> within) {
-            this(quorate, runs, stopped, fenced, unfenceable, nobodyFenced, within, Map.of());
+            this(quorate, runs, stopped, fenced, unfenceable, false, Optional.empty(), Map.of());
         }
 
         /// in place of a node: whichever

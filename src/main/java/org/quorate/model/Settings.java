@@ -29,11 +29,6 @@ public record Settings(List<Waiver> waivers, Map<String, String> severities, Opt
     /// @param failure for a missed goal, the accepted failure in the words of `simulate`; empty: any
     public record Waiver(String rule, Optional<ElementId> object, String reason, String by, Optional<LocalDate> until, Optional<String> failure) {
 
-        /// This constructor is part of the released rule API.
-        public Waiver(String rule, Optional<ElementId> object, String reason, String by, Optional<LocalDate> until) {
-            this(rule, object, reason, by, until, Optional.empty());
-        }
-
         /// Whether it applies to an object. The name `beta` also means the node with the ID `node.beta`.
         public boolean covers(ElementId id) {
             return object.map(written -> id.equals(written) || id.value().substring(id.value().indexOf('.') + 1).equals(written.value()))
@@ -41,7 +36,7 @@ public record Settings(List<Waiver> waivers, Map<String, String> severities, Opt
         }
 
         public Waiver(String rule, Optional<ElementId> object, String reason) {
-            this(rule, object, reason, "", Optional.empty());
+            this(rule, object, reason, "", Optional.empty(), Optional.empty());
         }
 
         public boolean hasEnded(LocalDate today) {

@@ -31,16 +31,6 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
             mirrors = List.copyOf(mirrors);
         }
 
-        /// A volume whose witness is not known. This constructor is part of the released rule API.
-        public Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users, List<ElementId> mirrors) {
-            this(name, device, size, users, mirrors, Optional.empty());
-        }
-
-        /// A volume without mirrors. This constructor is part of the released rule API.
-        public Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users) {
-            this(name, device, size, users, List.of());
-        }
-
         /// Whether a device path is this volume or one of its partitions.
         public boolean holds(String path) {
             return device.filter(path::startsWith).filter(own -> path.equals(own) || path.substring(own.length()).matches("-part\\d+")).isPresent();

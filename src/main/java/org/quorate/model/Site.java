@@ -6,9 +6,4 @@ import java.util.Optional;
 ///
 /// @param gateway whether clients and routed traffic reach it without its cables to other sites; empty: not known
 public record Site(ElementId id, String name, Optional<Boolean> gateway) implements PhysicalElement {
-
-    /// A site whose gateway is not known. This constructor is part of the released rule API.
-    public Site(ElementId id, String name) {
-        this(id, name, Optional.empty());
-    }
 }

@@ -14,11 +14,6 @@ public record SiteLink(ElementId id, String name, ElementId from, ElementId to, 
         networks = List.copyOf(networks);
     }
 
-    /// A link for all networks. This constructor is part of the released rule API.
-    public SiteLink(ElementId id, String name, ElementId from, ElementId to, Optional<Double> roundTrip) {
-        this(id, name, from, to, roundTrip, List.of());
-    }
-
     public boolean carries(ElementId network) {
         return networks.isEmpty() || networks.contains(network);
     }

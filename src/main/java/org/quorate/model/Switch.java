@@ -15,11 +15,6 @@ public record Switch(ElementId id, String name, Optional<ElementId> place, List<
         uplinks = List.copyOf(uplinks);
     }
 
-    /// A switch without uplinks. This constructor is part of the released rule API.
-    public Switch(ElementId id, String name, Optional<ElementId> place, List<ElementId> networks, List<PowerSupply> supplies) {
-        this(id, name, place, networks, supplies, List.of());
-    }
-
     /// Whether it lists this network, or none.
     public boolean carries(ElementId network) {
         return networks.isEmpty() || networks.contains(network);

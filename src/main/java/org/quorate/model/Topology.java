@@ -17,12 +17,7 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
     }
 
     public Topology(Elements elements, Cluster cluster, Intentions intentions) {
-        this(elements, cluster, intentions, Map.of());
-    }
-
-    /// This constructor is part of the released rule API.
-    public Topology(Elements elements, Cluster cluster, Intentions intentions, Map<String, String> ownAgents) {
-        this(elements, cluster, intentions, ownAgents, TargetVersions.NONE);
+        this(elements, cluster, intentions, Map.of(), TargetVersions.NONE);
     }
 
     public Topology withTarget(TargetVersions newTarget) {

@@ -27,23 +27,10 @@ public record VirtualMachine(ElementId id, String name, Optional<ElementId> host
         resolves = Ordered.copyOf(resolves);
     }
 
-    /// A virtual machine whose interfaces are not known. This constructor is part of the released rule API.
-    public VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
-                          Optional<Integer> memory, List<ElementId> storage, boolean drifting, Optional<Boolean> reserved,
-                          List<String> disks, Optional<ElementId> zone) {
-        this(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, zone, Map.of(), Map.of());
-    }
-
-    /// A virtual machine whose disks are not known. This constructor is part of the released rule API.
-    public VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
-                          Optional<Integer> memory, List<ElementId> storage, boolean drifting, Optional<Boolean> reserved) {
-        this(id, name, host, ports, cores, memory, storage, drifting, reserved, List.of(), Optional.empty());
-    }
-
     /// A virtual machine of which nothing but the name is known.
     public static VirtualMachine named(ElementId id, String name) {
         return new VirtualMachine(id, name, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), List.of(),
-                false, Optional.empty());
+                false, Optional.empty(), List.of(), Optional.empty(), Map.of(), Map.of());
     }
 
     public VirtualMachine withHost(Optional<ElementId> newHost) {

@@ -59,7 +59,7 @@ record HouseRule(String id, Severity severity, Optional<Harm> harm, String says,
                     : Stream.of("%s is %s; expected: %s.".formatted(entry.getKey(), fact.value().orElse("not set"), entry.getValue()));
         }).toList();
         String message = "%s violates a custom rule: %s".formatted(subject.called(), says);
-        Problem problem = new Problem(message, subject.elements(), wrong, List.of(), Optional.empty()).withCase("requirement");
+        Problem problem = Problem.of(message, subject.elements()).because(wrong).withCase("requirement");
         return wrong.isEmpty() ? Stream.empty() : Stream.of(subject.value().map(problem::atValue).orElse(problem));
     }
 }

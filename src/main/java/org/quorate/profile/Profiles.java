@@ -24,6 +24,7 @@ import org.quorate.platform.FileNames;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Finds the one profile that counts for a design: the given one, else the one that the design names, else the user's own.
 ///
@@ -33,7 +34,7 @@ public record Profiles(Rules standard, Optional<Path> given, Path own) {
 
     /// Returns the checker for lessons, whose goals must not depend on the learner's profile.
     public static Checker forLessons() {
-        return new Checker(Rules.standard());
+        return new Checker(RuleCatalogue.standard());
     }
 
     /// Judges a design. A profile that cannot be used is one more finding.

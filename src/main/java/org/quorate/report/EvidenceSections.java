@@ -139,11 +139,11 @@ final class EvidenceSections {
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = all.matrix().withHost()
-                .collect(Collectors.groupingBy(row -> ofGuest(verdictOf(row)), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(row -> ofGuest(row.verdict()), LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(
                 name(Ranges.of(alike.stream().map(row -> row.node().name()).toList()),
                         alike.size() == 1 ? Node.Kind.GUEST.term() : Node.Kind.GUEST.term() + "s"),
-                Html.of("td", Sign.of(Assurance.of(verdictOf(alike.getFirst()))).html(), text)
+                Html.of("td", Sign.of(Assurance.of(alike.getFirst().verdict())).html(), text)
                         .with("colspan", Integer.toString(ways))));
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Fencing"),
@@ -169,10 +169,6 @@ final class EvidenceSections {
     /// Whether the node has several devices, and no fencing levels that order them.
     static boolean isUnordered(FencingMatrix.ByDevice row) {
         return row.ways().stream().filter(way -> way.level().isEmpty() && !way.uses(Fencing.WATCHDOG)).count() > 1;
-    }
-
-    private Verdict verdictOf(FencingMatrix.WithHost guest) {
-        return NodeFenceability.of(review.facts(), guest.node()).verdict();
     }
 
     private static String ofGuest(Verdict verdict) {

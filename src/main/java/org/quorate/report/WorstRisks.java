@@ -98,7 +98,7 @@ final class WorstRisks {
         }
         boolean endangersData = review.rules().page(finding.rule()).flatMap(RulePage::harm).equals(Optional.of(Harm.DATA_DAMAGED));
         return !review.services().isEmpty() && !isDormant(review.facts(), finding)
-                && (endangersData || GoalImpact.of(finding) != GoalImpact.HARMLESS);
+                && (endangersData || review.rules().goalImpact(finding) != GoalImpact.HARMLESS);
     }
 
     private static boolean isDormant(Facts facts, Finding finding) {

@@ -31,11 +31,11 @@ final class AcceptedFaults {
     /// By top-level resource. One that also has an open finding is left out.
     private final Map<String, Accepted> accepted = new LinkedHashMap<>();
 
-    AcceptedFaults(Facts facts, List<GoalDoubts.Known> findings) {
+    AcceptedFaults(Facts facts, Rules rules, List<GoalDoubts.Known> findings) {
         this.facts = facts;
         Set<String> open = new HashSet<>();
         for (GoalDoubts.Known known : findings) {
-            for (DoubtScope scope : DoubtScope.of(facts, known.finding()).toList()) {
+            for (DoubtScope scope : DoubtScope.of(facts, rules, known.finding()).toList()) {
                 if (scope.impact() != GoalImpact.KNOWN_FAULT || scope.resources().isEmpty()) {
                     continue;
                 }

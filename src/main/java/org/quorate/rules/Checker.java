@@ -145,7 +145,7 @@ public final class Checker {
     }
 
     private static boolean readsGoals(Rule rule) {
-        return rule instanceof RequirementRule || !(rule instanceof BuiltInRule own) || own.declared.readsGoals;
+        return rule instanceof RequirementRule || rule.declaration().readsGoals;
     }
 
     /// Returns all that a built-in rule reads, apart from the facts.
@@ -159,7 +159,7 @@ public final class Checker {
     }
 
     private boolean isOmitted(Rule rule) {
-        return isForCluster && !rule.appliesToClusters();
+        return isForCluster && !rule.declaration().appliesToClusters;
     }
 
     SearchLimits limits() {
@@ -180,7 +180,7 @@ public final class Checker {
                         .thenComparing(GoalDoubts.Known::finding, worstFirst()))
                 .toList();
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today.get())).toList();
-        return new GoalDoubts(described(design, facts), doubts, waivers);
+        return new GoalDoubts(described(design, facts), rules, doubts, waivers);
     }
 
     /// Returns the findings as they are without a team's severities and accepted risks. Advice thus stays advice, even if the team treats
@@ -260,7 +260,7 @@ public final class Checker {
         }
         List<Problem> open = new ArrayList<>();
         Map<Object, List<Problem>> byAcceptance = new LinkedHashMap<>();
-        PossibleValues.Outcome outcome = PossibleValues.of(facts).compare(found(rule, design, facts).toList(),
+        PossibleValues.Outcome outcome = PossibleValues.of(facts).compare(found(rule, design, facts),
                 variant -> foundInVariant(rule, design.withTopology(variant.asWritten()), variant));
         outcome.certain().forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
                 .ifPresentOrElse(each -> byAcceptance.computeIfAbsent(List.of(cause(problem), each.waiver().map(Waiving::terms)),
@@ -292,7 +292,7 @@ public final class Checker {
     }
 
     private List<Problem> foundInVariant(Rule rule, Design design, Facts variant) {
-        return missing(rule, design, variant).isPresent() ? List.of() : found(rule, design, variant).toList();
+        return missing(rule, design, variant).isPresent() ? List.of() : found(rule, design, variant);
     }
 
     private CheckResult together(List<CheckResult> ofEachRule) {
@@ -318,12 +318,19 @@ public final class Checker {
                 .flatMap(rule -> check(rule, design, facts).findings().stream()).toList();
     }
 
-    private Stream<Problem> found(Rule rule, Design design, Facts facts) {
-        return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings()));
+    private List<Problem> found(Rule rule, Design design, Facts facts) {
+        try {
+            return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings())).toList();
+        } catch (LinkageError missing) {
+            if (rules.isCustom(rule)) {
+                throw UnusableRulesException.notLinked(rule, missing);
+            }
+            throw missing;
+        }
     }
 
     private static Optional<CheckResult.Unjudged> skipped(Rule rule, Design design, Facts facts) {
-        return rule.inputs().lacking(rule.id(), facts)
+        return rule.declaration().inputs.lacking(rule.id(), facts)
                 .or(() -> missing(rule, design, facts).map(reason -> new CheckResult.Unjudged(rule.id(), reason, rule.missingData(facts))));
     }
 
@@ -340,8 +347,7 @@ public final class Checker {
         Severity severity = severity(rule.id(), settings).flatMap(Severity::parse)
                 .or(problem::severity)
                 .orElseGet(() -> rules.page(rule.id()).orElseThrow().severity());
-        Finding finding = problem.finding(rule, severity);
-        return rules.isCustom(rule) && problem.caseId().isEmpty() && problem.target().isWhole() ? finding.with(Trait.UNCLASSIFIED) : finding;
+        return problem.finding(rule, severity);
     }
 
     private Optional<String> severity(String rule, Settings settings) {

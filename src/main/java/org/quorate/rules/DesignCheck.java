@@ -158,7 +158,7 @@ public final class DesignCheck implements CheckedDesign {
 
     @Override
     public boolean isExempt(Finding finding) {
-        return FixExemption.covers(finding);
+        return checker.rules().exemptsFixes(finding);
     }
 
     @Override

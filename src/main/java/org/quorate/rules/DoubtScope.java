@@ -38,11 +38,11 @@ record DoubtScope(Facts facts, Finding finding, GoalImpact impact, List<Resource
     private static final Set<GoalImpact> ABOUT_NODES = Set.of(GoalImpact.FENCING, GoalImpact.SLOW_FENCING, GoalImpact.NODE_LOSS);
 
     /// Returns one scope for each part of a merged finding.
-    static Stream<DoubtScope> of(Facts facts, Finding finding) {
-        return (finding.parts().isEmpty() ? Stream.of(finding) : finding.parts().stream()).map(part -> ofPart(facts, part));
+    static Stream<DoubtScope> of(Facts facts, Rules rules, Finding finding) {
+        return (finding.parts().isEmpty() ? Stream.of(finding) : finding.parts().stream()).map(part -> ofPart(facts, rules, part));
     }
 
-    private static DoubtScope ofPart(Facts facts, Finding finding) {
+    private static DoubtScope ofPart(Facts facts, Rules rules, Finding finding) {
         List<Resource> named = finding.subjects().stream().flatMap(subject -> resourceNames(facts, subject))
                 .flatMap(name -> facts.resources().find(name).stream()).map(facts.resources()::outermost).distinct().toList();
         Set<String> devices = named.stream().flatMap(facts.resources()::primitives).filter(Primitive::isFenceDevice).map(Primitive::name)
@@ -50,7 +50,7 @@ record DoubtScope(Facts facts, Finding finding, GoalImpact impact, List<Resource
         Set<String> nodes = finding.subjects().stream().flatMap(subject -> node(facts, subject).stream()).collect(Collectors.toSet());
         boolean namesOnlyDevices =
                 !named.isEmpty() && named.stream().flatMap(facts.resources()::primitives).allMatch(Primitive::isFenceDevice);
-        GoalImpact listed = lacksCapacity(finding) ? GoalImpact.NODE_LOSS : GoalImpact.of(finding);
+        GoalImpact listed = lacksCapacity(finding) ? GoalImpact.NODE_LOSS : rules.goalImpact(finding);
         GoalImpact impact = namesOnlyDevices && !devices.isEmpty() && listed.isDoubt() ? GoalImpact.FENCING : listed;
         return new DoubtScope(facts, finding, impact, ABOUT_NODES.contains(impact) ? List.of() : named, devices, nodes);
     }

@@ -32,16 +32,17 @@ public final class Doubts {
 
     /// Those among findings. A team's own rules say what the team wants, and not what a cluster does.
     public static List<Finding> among(List<Finding> findings, Rules standard, Facts facts) {
-        return findings.stream().filter(finding -> GoalImpact.of(finding).isDoubt())
+        return findings.stream().filter(finding -> standard.goalImpact(finding).isDoubt())
                 .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage(facts).isDoubt(finding.severity()))
                         .isPresent()
                         && standard.page(finding.rule()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent()).toList();
     }
 
     /// Keeps the doubts that can change one of the outcomes. Without outcomes, as for a sweep, it keeps all.
-    public static List<Finding> about(List<Outcome> outcomes, List<Finding> doubts, Facts facts) {
+    public static List<Finding> about(List<Outcome> outcomes, List<Finding> doubts, Rules standard, Facts facts) {
         return outcomes.isEmpty() ? doubts : doubts.stream()
-                .filter(doubt -> DoubtScope.of(facts, doubt).anyMatch(scope -> outcomes.stream().anyMatch(scope::canChange))).toList();
+                .filter(doubt -> DoubtScope.of(facts, standard, doubt).anyMatch(scope -> outcomes.stream().anyMatch(scope::canChange)))
+                .toList();
     }
 
     /// What stands before them, without a stop.

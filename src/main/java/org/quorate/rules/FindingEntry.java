@@ -112,7 +112,8 @@ public record FindingEntry(List<Cause> causes, Optional<String> commonCause) {
         }
         Optional<FailureKind> failure = FailureList.of(facts).kind(finding.subjects().getFirst());
         List<Finding> origins = all.stream().filter(other -> other.severity() == finding.severity() && failure.isPresent()
-                && rules.check(other.rule()).orElse(null) instanceof OutageRule rule && rule.failureKind().equals(failure)).toList();
+                && rules.check(other.rule()).orElse(null) instanceof OutageRule rule && rule.declaration().failureKind.equals(failure))
+                .toList();
         Set<ElementId> explained = origins.stream().flatMap(other -> other.subjects().stream()).collect(Collectors.toSet());
         boolean isExplained = finding.subjects().stream().filter(id -> facts.topology().find(id, PhysicalElement.class).isEmpty())
                 .allMatch(explained::contains);

@@ -1,7 +1,5 @@
 package org.quorate.rules;
 
-import org.quorate.finding.Finding;
-
 /// Gives the reason why the fixes of a rule are meant to change where resources can run.
 ///
 /// The fix of any other rule, also of a custom rule, is unsafe if it makes the loss or standby of a node worse, or lets a resource run
@@ -14,9 +12,5 @@ public enum FixExemption {
     /// The finding reports the ban: a resource cannot run, cannot run where it is meant to, or cannot fail over.
     LIFTS_REPORTED_BAN,
     /// Pacemaker confuses or does not recognise a remote or guest node, so the loss of that node cannot be compared.
-    REPAIRS_NODE;
-
-    static boolean covers(Finding finding) {
-        return Rules.declaration(finding.rule()).flatMap(declared -> declared.fixExemption).isPresent();
-    }
+    REPAIRS_NODE
 }

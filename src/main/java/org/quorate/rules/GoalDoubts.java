@@ -66,12 +66,12 @@ final class GoalDoubts {
 
     /// @param findings those that pass [#counts]: the open ones first, then the worst first
     /// @param waivers  those that have not expired
-    GoalDoubts(Facts facts, List<Known> findings, List<Settings.Waiver> waivers) {
+    GoalDoubts(Facts facts, Rules rules, List<Known> findings, List<Settings.Waiver> waivers) {
         this.facts = facts;
         this.waivers = waivers;
-        acceptedFaults = new AcceptedFaults(facts, findings);
+        acceptedFaults = new AcceptedFaults(facts, rules, findings);
         for (Known known : findings) {
-            for (DoubtScope scope : DoubtScope.of(facts, known.finding()).toList()) {
+            for (DoubtScope scope : DoubtScope.of(facts, rules, known.finding()).toList()) {
                 if (scope.impact().decides() && known.acceptance().isEmpty()) {
                     faults.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), Optional.empty())));
                 }
@@ -90,7 +90,7 @@ final class GoalDoubts {
     /// The same without the rule's page, because reading the pages of all rules would slow every check down.
     static boolean mayCount(Rule rule, Severity severity, Rules known, Facts facts) {
         return !known.isCustom(rule) && !(rule instanceof GoalRule) && rule.coverage(facts).isDoubt(severity)
-                && (severity == Severity.ERROR || rule.warnsOfFailedRecovery());
+                && (severity == Severity.ERROR || rule.declaration().warnsOfFailedRecovery);
     }
 
     /// Whether a service must survive, and has no open counterexample that is independent of all findings.

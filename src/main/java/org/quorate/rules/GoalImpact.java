@@ -1,7 +1,5 @@
 package org.quorate.rules;
 
-import org.quorate.finding.Finding;
-
 /// Specifies how a finding affects the verdicts of goals.
 /// This concerns errors, and the warnings of rules that warn of a failed recovery.
 public enum GoalImpact {
@@ -25,14 +23,6 @@ public enum GoalImpact {
     /// It is unknown whether they work at all. Pacemaker or its tools reject or misread the configuration, or the design does not show
     /// which resource needs which.
     ANY;
-
-    /// Returns the impact that the rule declares for the finding's case, or else for all cases.
-    /// The default follows from the letters of the id.
-    public static GoalImpact of(Finding finding) {
-        return Rules.declaration(finding.rule())
-                .flatMap(declared -> finding.id().caseId().map(declared.caseImpacts::get).or(() -> declared.goalImpact))
-                .orElse(finding.rule().startsWith("FEN-") ? FENCING : ANY);
-    }
 
     /// Whether the finding is the cause of a service that does not work.
     public boolean decides() {

@@ -40,13 +40,13 @@ final class MaskedFindings {
     /// Rules cannot compare Corosync's options while it refuses one of the values.
     private boolean concernsRefusedOptions(Finding later) {
         boolean readsCorosync =
-                rules.check(later.rule()).filter(rule -> rule.inputs().equals(RequiredInputs.COROSYNC)).isPresent();
+                rules.check(later.rule()).filter(rule -> rule.declaration().inputs.equals(RequiredInputs.COROSYNC)).isPresent();
         return readsCorosync && !facts.corosyncUnread().isEmpty();
     }
 
     /// The scheduler names only the first reason why a resource does not start.
     private boolean concernsStoppedResources(Finding later) {
-        if (rules.check(later.rule()).filter(rule -> rule.coverage() == Coverage.PLACEMENT).isEmpty()) {
+        if (rules.check(later.rule()).filter(rule -> rule.declaration().coverage == Coverage.PLACEMENT).isEmpty()) {
             return false;
         }
         Set<String> stopped = Placement.estimate(facts.withoutStatus()).idle().stream().map(Idle::resource).collect(Collectors.toSet());

@@ -10,12 +10,10 @@ import org.quorate.finding.Finding;
 /// Selects the text for one finding from a section of a rule page.
 ///
 /// An item for some cases ends with their ids in a comment: `- **Clone:** Colocate the address with the clone. <!-- case: clone -->`.
-/// Pages of custom rules may instead begin an item with words of its findings: `- "is never promoted", "no role": Have a clone…`.
 record PageSection(String text) {
 
     private static final Pattern CASE_IDS = Pattern.compile(" <!-- case: [\\w, -]+ -->");
     private static final Pattern BY_CASE = Pattern.compile("(?m)^- (?:\\*\\*[^*]+\\*\\* )?(?<text>.+) <!-- case: (?<ids>[\\w, -]+) -->$");
-    private static final Pattern BY_WORDS = Pattern.compile("(?m)^- \"(?<words>[^\"]+(?:\", \"[^\"]+)*)\": (?<text>.+)");
 
     /// Returns Markdown for readers, who never see case ids.
     static String withoutCaseIds(String markdown) {
@@ -24,9 +22,8 @@ record PageSection(String text) {
 
     /// Returns the first item for the finding, else the text outside the list, else the whole section.
     String of(Finding finding) {
-        Optional<MatchResult> item = finding.caseId().isPresent() ? byCase(finding.caseId().get()) : byWords(finding);
-        return item.map(found -> found.group("text")).orElseGet(() -> {
-            String common = BY_WORDS.matcher(BY_CASE.matcher(text).replaceAll("")).replaceAll("").strip();
+        return finding.caseId().flatMap(this::ofCase).orElseGet(() -> {
+            String common = BY_CASE.matcher(text).replaceAll("").strip();
             return common.isEmpty() ? withoutCaseIds(text) : common;
         });
     }
@@ -46,12 +43,5 @@ record PageSection(String text) {
 
     private Optional<MatchResult> byCase(String id) {
         return BY_CASE.matcher(text).results().filter(item -> caseIds(item).anyMatch(id::equals)).findFirst();
-    }
-
-    /// Searches the message, because released rule jars depend on it. No other code may do so.
-    private Optional<MatchResult> byWords(Finding finding) {
-        String said = finding.message() + " " + String.join(" ", finding.because());
-        return BY_WORDS.matcher(text).results().filter(item -> Stream.of(item.group("words").split("\", \"")).anyMatch(said::contains))
-                .findFirst();
     }
 }

@@ -34,16 +34,6 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
                       Optional<Severity> severity, Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part,
                       Optional<String> caseId, FindingTarget target, Optional<SharedCause> shared) {
 
-    public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
-            Optional<Edit> meant, Optional<Function<Predicate<ElementId>, Optional<Problem>>> part) {
-        this(message, subjects, because, fixes, severity, meant, part, Optional.empty(), FindingTarget.of(subjects), Optional.empty());
-    }
-
-    public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity,
-            Optional<Edit> meant) {
-        this(message, subjects, because, fixes, severity, meant, Optional.empty());
-    }
-
     /// What is wrong with several elements alike, in one sentence.
     ///
     /// @param words says it of some of them
@@ -55,10 +45,6 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
         };
         return new Problem(problem.message(), problem.subjects(), problem.because(), problem.fixes(), problem.severity(), problem.meant(),
                 Optional.of(part), problem.caseId(), problem.target(), Optional.empty());
-    }
-
-    public Problem(String message, List<ElementId> subjects, List<String> because, List<Fix> fixes, Optional<Severity> severity) {
-        this(message, subjects, because, fixes, severity, Optional.empty());
     }
 
     /// Returns one problem for each item, so that each can be accepted. A check reports the open ones with the same cause as one finding.
@@ -84,7 +70,8 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
     }
 
     public static Problem of(String message, List<ElementId> subjects) {
-        return new Problem(message, subjects, List.of(), List.of(), Optional.empty());
+        return new Problem(message, subjects, List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                FindingTarget.of(subjects), Optional.empty());
     }
 
     public static Problem of(String message, ElementId... subjects) {
@@ -94,6 +81,11 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
     /// With one more fact that it follows from.
     public Problem because(String fact) {
         return with(appended(because, fact), fixes, severity, meant);
+    }
+
+    /// With more facts that it follows from.
+    public Problem because(List<String> facts) {
+        return with(Stream.concat(because.stream(), facts.stream()).toList(), fixes, severity, meant);
     }
 
     /// With one more remedy.
@@ -180,7 +172,7 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
 
     Finding finding(Rule rule, Severity judged) {
         return new Finding(rule.id(), judged, message, subjects, because, fixes, meant, part.isPresent(), caseId, target,
-                rule.traits(this), List.of());
+                rule.traits(this), List.of(), Optional.empty());
     }
 
     private static <T> List<T> appended(List<T> list, T last) {

@@ -4,20 +4,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.finding.Finding;
 import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
 
-/// Collects the id and the constants of a [BuiltInRule] for its constructor. A method without a comment sets the value of the [Rule]
-/// method of that name.
+/// Holds the id and the constants of a [Rule]. The defaults follow from the letters of the id.
 ///
 /// This is no annotation, because parsing one for each rule would add about 20 ms to every command.
 public final class RuleDeclaration {
 
     final String id;
-    Optional<RequiredInputs> inputs = Optional.empty();
+    RequiredInputs inputs;
     MissingData missingData = MissingData.OTHER;
     boolean appliesToClusters = true;
-    Optional<Coverage> coverage = Optional.empty();
+    Coverage coverage;
     boolean warnsOfFailedRecovery;
     boolean readsGoals;
     Optional<FailureKind> failureKind = Optional.empty();
@@ -29,12 +29,15 @@ public final class RuleDeclaration {
 
     RuleDeclaration(String id) {
         this.id = id;
+        String concern = id.split("-", 2)[0];
+        inputs = RequiredInputs.ofConcern(concern);
+        coverage = Coverage.ofConcern(concern);
     }
 
     /// Names the files and parts of a cluster without which the rule is skipped.
     /// The default is the CIB for FEN, REM, RES, CAP and OPS, and corosync.conf for QUO and NET.
     public RuleDeclaration inputs(RequiredInputs required) {
-        inputs = Optional.of(required);
+        inputs = required;
         return this;
     }
 
@@ -44,7 +47,7 @@ public final class RuleDeclaration {
         return this;
     }
 
-    /// Excludes the files of a cluster; see [Rule#appliesToClusters].
+    /// Omits the rule when the files of a cluster are checked.
     public RuleDeclaration onlyForDesigns() {
         appliesToClusters = false;
         return this;
@@ -53,7 +56,7 @@ public final class RuleDeclaration {
     /// Declares whether predictions show the rule's impact; other findings are listed as doubts.
     /// By default, errors are doubts. So are warnings, except for QUO, DOM and CAP.
     public RuleDeclaration coverage(Coverage shown) {
-        coverage = Optional.of(shown);
+        coverage = shown;
         return this;
     }
 
@@ -69,7 +72,7 @@ public final class RuleDeclaration {
         return this;
     }
 
-    /// Sets the value of [OutageRule#failureKind].
+    /// Names the kind of failure that causes all findings of an [OutageRule]. By default, the hardware among their subjects has failed.
     public RuleDeclaration failureKind(FailureKind kind) {
         failureKind = Optional.of(kind);
         return this;
@@ -95,7 +98,8 @@ public final class RuleDeclaration {
         return this;
     }
 
-    /// Names the traits of findings that disappear while this rule reports something. A fix that reveals them is still safe.
+    /// Names the traits of findings that disappear while this rule reports the same objects, or the whole cluster. Such a finding does not
+    /// count as fixed, and a fix that reveals it is still safe.
     public RuleDeclaration suppresses(Trait... suppressed) {
         suppresses = Set.of(suppressed);
         return this;
@@ -105,5 +109,11 @@ public final class RuleDeclaration {
     public RuleDeclaration fixExemption(FixExemption reason) {
         fixExemption = Optional.of(reason);
         return this;
+    }
+
+    /// Returns the impact that is declared for the finding's case, or else for all cases.
+    public GoalImpact impactOf(Finding finding) {
+        return finding.caseId().map(caseImpacts::get).or(() -> goalImpact)
+                .orElse(id.startsWith("FEN-") ? GoalImpact.FENCING : GoalImpact.ANY);
     }
 }

@@ -6,30 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
-import org.quorate.rules.capacity.CapacityRules;
-import org.quorate.rules.domains.DomainRules;
-import org.quorate.rules.fencing.FencingRules;
-import org.quorate.rules.goals.GoalRules;
-import org.quorate.rules.network.NetworkRules;
-import org.quorate.rules.nodes.NodeRules;
-import org.quorate.rules.operation.OperationRules;
-import org.quorate.rules.quorum.QuorumRules;
-import org.quorate.rules.remote.RemoteRules;
-import org.quorate.rules.resources.ResourceRules;
 
 /// All rules with their pages. Safe for several threads; a page is read when it is first asked for.
 public final class Rules {
-
-    /// Rules that no design can break, because they are about what an export does; tests of the exporters keep them.
-    private static final List<String> KEPT_BY_EXPORTERS = List.of("REM-26", "EXP-01", "EXP-02", "EXP-03", "EXP-04", "EXP-05", "EXP-06",
-            "EXP-07", "EXP-08", "EXP-09", "EXP-10", "EXP-11", "EXP-12");
-    private static final Rules BUILT_IN = own();
 
     private final List<Rule> checks;
     /// the number of built-in checks, which come first
@@ -47,22 +30,11 @@ public final class Rules {
         ids.forEach(id -> idsInAnyCase.putIfAbsent(id, id));
     }
 
-    /// The rules of this program, and those of the [RuleProvider]s on the class path.
-    public static Rules standard() {
-        return standard(Rules.class.getClassLoader());
-    }
-
-    static Rules standard(ClassLoader providers) {
-        try {
-            return BUILT_IN.with(ServiceLoader.load(RuleProvider.class, providers).stream().flatMap(provider -> provider.get().rules().stream()).toList());
-        } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {
-            throw new UnusableRulesException(broken);
-        }
-    }
-
-    private static Rules own() {
-        List<Rule> checks = Stream.of(QuorumRules.all(), FencingRules.all(), RemoteRules.all(), NodeRules.all(), NetworkRules.all(), ResourceRules.all(), CapacityRules.all(), DomainRules.all(), OperationRules.all(), GoalRules.all()).flatMap(List::stream).toList();
-        return new Rules(checks, KEPT_BY_EXPORTERS, checks.size());
+    /// Creates the built-in rules.
+    ///
+    /// @param others the ids of rules that have only a page
+    public static Rules of(List<Rule> checks, List<String> others) {
+        return new Rules(checks, others, checks.size());
     }
 
     /// With more rules after them.
@@ -80,9 +52,24 @@ public final class Rules {
                 ids.stream().filter(id -> checks.stream().noneMatch(rule -> rule.id().equals(id))).toList(), builtIn);
     }
 
-    /// Returns the declaration of the built-in rule with this id, if that rule checks designs.
-    static Optional<RuleDeclaration> declaration(String id) {
-        return BUILT_IN.check(id).map(rule -> ((BuiltInRule) rule).declared);
+    /// Returns how a finding affects the verdicts of goals.
+    public GoalImpact goalImpact(Finding finding) {
+        return declaration(finding.rule()).impactOf(finding);
+    }
+
+    /// Whether the finding's rule declares a [FixExemption].
+    boolean exemptsFixes(Finding finding) {
+        return declaration(finding.rule()).fixExemption.isPresent();
+    }
+
+    /// Whether the findings of a rule can suppress others.
+    public boolean canSuppress(String id) {
+        return !declaration(id).suppresses.isEmpty();
+    }
+
+    /// Returns the defaults for an id without a check.
+    RuleDeclaration declaration(String id) {
+        return check(id).map(Rule::declaration).orElseGet(() -> new RuleDeclaration(id));
     }
 
     boolean isCustom(Rule rule) {
@@ -103,7 +90,7 @@ public final class Rules {
     public boolean isSuppressed(Finding gone, List<Finding> fresh) {
         return !gone.traits().isEmpty() && fresh.stream()
                 .filter(worse -> worse.subjects().isEmpty() || !Collections.disjoint(worse.subjects(), gone.subjects()))
-                .flatMap(worse -> check(worse.rule()).stream()).anyMatch(rule -> !Collections.disjoint(rule.suppresses(), gone.traits()));
+                .anyMatch(worse -> !Collections.disjoint(declaration(worse.rule()).suppresses, gone.traits()));
     }
 
     /// The ids of all rules, those of the exporters last.

@@ -75,8 +75,9 @@ final class UncoveredFailures {
     }
 
     private boolean isUncovered(Finding finding) {
-        if (rule.failureKind().isPresent()) {
-            return !mustBeSurvived(rule.failureKind().get());
+        Optional<FailureKind> declared = rule.declaration().failureKind;
+        if (declared.isPresent()) {
+            return !mustBeSurvived(declared.get());
         }
         List<PhysicalElement> hardware =
                 finding.subjects().stream().flatMap(id -> facts.topology().find(id, PhysicalElement.class).stream()).toList();

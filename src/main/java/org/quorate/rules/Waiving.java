@@ -26,7 +26,8 @@ public final class Waiving {
             return finding.counterexample().get().risks().stream().map(risk -> new Settings.Waiver(finding.rule(), risk.service(),
                     reason.strip(), by.strip(), until, Optional.of(risk.failure()))).toList();
         }
-        return objects(finding).distinct().map(object -> new Settings.Waiver(finding.rule(), object, reason.strip(), by.strip(), until))
+        return objects(finding).distinct()
+                .map(object -> new Settings.Waiver(finding.rule(), object, reason.strip(), by.strip(), until, Optional.empty()))
                 .toList();
     }
 

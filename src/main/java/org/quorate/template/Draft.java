@@ -216,6 +216,12 @@ final class Draft {
         Cluster configuration = new Cluster(cluster, corosync, Optional.of(sbd), set(properties),
                 set(Ordered.of("resource-stickiness", "1")), List.of(), Optional.empty(), Map.of(), List.of());
         return new Design(info.withTasks(tasks), new Topology(Elements.of(elements), configuration, intentions), Diagram.EMPTY,
-                Settings.DEFAULT.withWaivers(risks), List.of()).withScenarios(scenarios).withGoals(goals);
+                Settings.DEFAULT.withWaivers(risks), scenarios, goals);
+    }
+
+    /// A template states neither the size of guests nor headroom.
+    static Intentions intentions(int survive, Optional<Integer> failOver, boolean liveMigration, boolean siteFailOver) {
+        return new Intentions(Optional.of(survive), failOver, liveMigration, siteFailOver, Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty());
     }
 }

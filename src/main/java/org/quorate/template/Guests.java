@@ -31,7 +31,7 @@ final class Guests {
     /// A virtual machine with pacemaker-remoted in it.
     void machine(String name) {
         draft.add(new VirtualMachine(ElementId.of(name), name, Optional.empty(), List.of(), Optional.of(2), Optional.of(8 * 1024),
-                List.of(storage), false, Optional.empty()));
+                List.of(storage), false, Optional.empty(), List.of(), Optional.empty(), Map.of(), Map.of()));
     }
 
     /// The resource that starts the machine and makes it the guest node of the same name.

@@ -96,7 +96,7 @@ final class Hall {
         this.draft = draft;
         this.networks = networks;
         this.suffix = suffix;
-        site = draft.add(new Site(ElementId.of(siteName), siteName));
+        site = draft.add(new Site(ElementId.of(siteName), siteName, Optional.empty()));
         feedA = feed("feed-a", "A");
         feedB = feed("feed-b", "B");
         switch0 = networkSwitch("sw-1", networks.ring0());
@@ -115,7 +115,7 @@ final class Hall {
 
     private ElementId networkSwitch(String name, ElementId network) {
         return draft.add(new Switch(ElementId.of(name + suffix), name + suffix, Optional.of(site), networks.sharingSwitchWith(network),
-                List.of(supply(feedA, 0), supply(feedB, 0))));
+                List.of(supply(feedA, 0), supply(feedB, 0)), List.of()));
     }
 
     private static PowerSupply supply(ElementId source, int outlet) {
@@ -165,10 +165,11 @@ final class Hall {
         }
         ports.addAll(bond(address));
         ManagementController controller = new ManagementController(Optional.of("10.0.9." + address),
-                Optional.of(new Port(networks.management(), Optional.of(controllers), Optional.empty())), Optional.empty());
+                Optional.of(new Port(networks.management(), Optional.of(controllers), Optional.empty())), Optional.empty(),
+                        Optional.empty());
         return draft.add(new Host(ElementId.of(name), name, Optional.of(ElementId.of(rack)),
                 List.of(supply(ElementId.of(pair.a()), outlet), supply(ElementId.of(pair.b()), outlet)), ports, Optional.of(controller),
-                Optional.of("/dev/watchdog"), Optional.of(16), Optional.of(64 * 1024), hypervisor));
+                Optional.of("/dev/watchdog"), Optional.of(16), Optional.of(64 * 1024), hypervisor, Map.of(), Map.of()));
     }
 
     private List<Port> bond(int address) {
@@ -177,7 +178,8 @@ final class Hall {
     }
 
     static SharedStorage.Lun lun(String name) {
-        return new SharedStorage.Lun(name, Optional.of("/dev/disk/by-id/" + name), Optional.of(2048), List.of());
+        return new SharedStorage.Lun(name, Optional.of("/dev/disk/by-id/" + name), Optional.of(2048), List.of(), List.of(),
+                Optional.empty());
     }
 
     /// @param number counts the arrays of the whole design from 1
@@ -191,7 +193,7 @@ final class Hall {
     /// @param roundTrip in milliseconds
     void link(ElementId other, double roundTrip) {
         String name = site + "-" + other;
-        draft.add(new SiteLink(ElementId.of(name), name, site, other, Optional.of(roundTrip)));
+        draft.add(new SiteLink(ElementId.of(name), name, site, other, Optional.of(roundTrip), List.of()));
     }
 
     /// Fence devices for all hosts so far: one for each management controller, one for each PDU that feeds a host.

@@ -11,7 +11,6 @@ import org.quorate.model.DistributionDefaults;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Info;
-import org.quorate.model.Intentions;
 import org.quorate.model.Sbd;
 
 /// Cluster nodes in racks of their own, remote nodes beside them, guest nodes with a service in each.
@@ -94,8 +93,9 @@ final class RemotesAndGuests implements Template {
         }
         String notes = "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes."
                 + (isCurrent && !remotes.isEmpty() ? " " + WATCHDOG_LIMIT : "");
-        return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1", notes, Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(nodes / 2), isCurrent ? Optional.empty() : LESSON_DOWNTIME, true, false), sbd, networks.rings());
+        return draft.design("three-node",
+                new Info("Three nodes with remote and guest nodes", "", "1", notes, List.of(), Optional.empty(), Optional.empty()),
+                Draft.intentions(nodes / 2, isCurrent ? Optional.empty() : LESSON_DOWNTIME, true, false), sbd, networks.rings());
     }
 
     /// Databases have no time limit, because their own recovery time is unknown.

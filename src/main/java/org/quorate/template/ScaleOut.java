@@ -9,7 +9,6 @@ import org.quorate.model.DistributionDefaults;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Info;
-import org.quorate.model.Intentions;
 import org.quorate.model.Sbd;
 import org.quorate.model.Score;
 import org.quorate.model.Site;
@@ -59,7 +58,7 @@ final class ScaleOut implements Template {
         for (int i = 1; i <= count; i++) {
             guests.machine(guest(i));
         }
-        ElementId office = draft.add(new Site(ElementId.of("office"), "office"));
+        ElementId office = draft.add(new Site(ElementId.of("office"), "office", Optional.empty()));
         draft.quorumDevice("qnetd-1", "10.0.5.5", office);
         hall.fenceDevices();
         Sbd sbd = draft.watchdogs(hall.hosts(), 35);
@@ -78,8 +77,8 @@ final class ScaleOut implements Template {
         scenarios(draft, nodes, racks, count, isCurrent);
         return draft.design("scale-out", new Info("16 cluster nodes, 64 guest nodes, 64 services", "", "1", """
                 The deployment size that Pacemaker's documentation describes as tested. Web servers run on any free guest node. \
-                Each database runs on the guest node that has its data.""", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(nodes / racks), isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
+                Each database runs on the guest node that has its data.""", List.of(), Optional.empty(), Optional.empty()),
+                Draft.intentions(nodes / racks, isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
     }
 
     /// Databases have no time limit, because their own recovery time is unknown.

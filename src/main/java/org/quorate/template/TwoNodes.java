@@ -6,7 +6,6 @@ import org.quorate.model.Design;
 import org.quorate.model.DistributionDefaults;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
-import org.quorate.model.Intentions;
 import org.quorate.model.Ordered;
 import org.quorate.model.Sbd;
 import org.quorate.model.Site;
@@ -40,7 +39,7 @@ final class TwoNodes implements Template {
         hall.clusterNode("node1", "rack-a", 1);
         hall.clusterNode("node2", "rack-b", 2);
         hall.storage("san-1", 1, Hall.lun("lun-data"));
-        ElementId office = draft.add(new Site(ElementId.of("office"), "office"));
+        ElementId office = draft.add(new Site(ElementId.of("office"), "office", Optional.empty()));
         if (isCurrent) {
             hall.link(office, 4);
             // The watchdog timeout must exceed sync_timeout. With half the defaults, watchdog fencing fits the failover time.
@@ -68,8 +67,9 @@ final class TwoNodes implements Template {
         hall.levels();
         scenarios(draft);
         return draft.design("two-node", new Info("Two nodes and a quorum device", "", "1",
-                "The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(1), Optional.of(isCurrent ? 180 : 120), false, false), sbd, networks.rings());
+                "The cluster survives the failure of either node or of the link between them. The quorum device decides which node keeps quorum.",
+                List.of(), Optional.empty(), Optional.empty()),
+                Draft.intentions(1, Optional.of(isCurrent ? 180 : 120), false, false), sbd, networks.rings());
     }
 
     private static void databaseTasks(Draft draft, DistributionDefaults defaults) {

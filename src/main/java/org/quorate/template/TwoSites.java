@@ -11,7 +11,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Foreign;
 import org.quorate.model.Info;
-import org.quorate.model.Intentions;
 import org.quorate.model.Ordered;
 import org.quorate.model.Sbd;
 import org.quorate.model.Site;
@@ -44,7 +43,7 @@ final class TwoSites implements Template {
         Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall north = new Hall(draft, networks, "north", "-n");
         Hall south = new Hall(draft, networks, "south", "-s");
-        Site third = new Site(ElementId.of("east"), "east");
+        Site third = new Site(ElementId.of("east"), "east", Optional.empty());
         draft.add(third);
         north.link(south.site(), 0.8);
         north.link(third.id(), 4);
@@ -118,14 +117,15 @@ final class TwoSites implements Template {
         }
         draft.service("ping", "ocf:pacemaker:ping", Ordered.of("host_list", networks.serviceAddress(1), "dampen", "5s"));
         draft.add(new Clone(Draft.id(Clone.class, "ping-clone"), "ping-clone", Optional.empty(), "ping", List.of(),
-                Draft.set(Ordered.of("interleave", "true")), false, Foreign.NONE));
+                Draft.set(Ordered.of("interleave", "true")), false, List.of(), Foreign.NONE));
         halls.forEach(Hall::levels);
         if (isCurrent) {
             IntStream.rangeClosed(1, counts.get("services")).forEach(i -> draft.preferConnectedNodes("site" + i));
         }
         scenarios(draft, counts.get("nodes"));
         return draft.design("stretched", new Info("A cluster across two sites", "", "1",
-                "The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(1), isCurrent ? Optional.empty() : LESSON_DOWNTIME, false, true), sbd, networks.rings());
+                "The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.",
+                List.of(), Optional.empty(), Optional.empty()),
+                Draft.intentions(1, isCurrent ? Optional.empty() : LESSON_DOWNTIME, false, true), sbd, networks.rings());
     }
 }

@@ -10,7 +10,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.Outcome;
@@ -21,7 +21,7 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 /// Asks the advisor.
 public final class Advise {
 
-    public static final Checker CHECKER = new Checker(Rules.standard());
+    public static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private Advise() {
     }

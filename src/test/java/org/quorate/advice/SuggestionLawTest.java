@@ -37,7 +37,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -48,7 +48,7 @@ class SuggestionLawTest {
 
     /// a word that no dictionary has: a name or an option
     private static final Pattern NAME = Pattern.compile("(?=[\\w.:-]*[a-z])(?=\\w[\\w.:-]*[\\d_-])\\w[\\w.:=-]*\\w");
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     @Property(tries = 25, seed = "7", shrinking = ShrinkingMode.OFF)
     void aSuggestionKeepsWhatItPromises(@ForAll long seed) throws UnusableFileException {

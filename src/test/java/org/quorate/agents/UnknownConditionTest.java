@@ -16,7 +16,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class UnknownConditionTest {
 
@@ -75,7 +75,7 @@ class UnknownConditionTest {
     @ParameterizedTest
     @CsvSource({"a, 0", "b, 1", SECRET + ", 0"})
     void anUnknownConditionGivesNoFinding(String mode, int findings) throws UnusableFileException {
-        assertThat(new Checker(Rules.standard()).check(design("owns address 10.0.0.1 unless mode=a", mode)).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design("owns address 10.0.0.1 unless mode=a", mode)).findings())
                 .filteredOn(finding -> finding.rule().equals("RES-25")).hasSize(findings);
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
 import org.quorate.model.Operations;
+import org.quorate.model.TypicalTimes;
 
 class ConstraintPairsTest {
 
@@ -64,7 +65,7 @@ class ConstraintPairsTest {
                 .with(new Template(Designs.id("template.m"), "m", AgentName.parse("ocf:pacemaker:Dummy"), Optional.empty(), List.of(), List.of(), List.of(),
                         Operations.NONE, Foreign.NONE))
                 .with(new Primitive(Designs.id("resource.x"), "x", AgentName.OF_TEMPLATE, Optional.of("m"), Optional.empty(), List.of(), List.of(),
-                        List.of(), Operations.NONE, Optional.empty(), Optional.empty(), Foreign.NONE))
+                        List.of(), Operations.NONE, Optional.empty(), Optional.empty(), Foreign.NONE, TypicalTimes.UNKNOWN))
                 .colocation("t", "z", "INFINITY").order("m", "ghost").facts();
         assertThat(facts.colocations().all()).extracting(each -> each.resource() + " with " + each.with()).containsExactly("a with z", "b with z");
         assertThat(facts.startOrder().orders()).extracting(each -> each.first() + " then " + each.then()).containsExactly("x then ghost");

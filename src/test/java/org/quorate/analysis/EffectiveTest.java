@@ -18,6 +18,7 @@ import org.quorate.model.Operations;
 import org.quorate.model.Primitive;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
+import org.quorate.model.TypicalTimes;
 import org.quorate.model.Value;
 
 class EffectiveTest {
@@ -93,7 +94,7 @@ class EffectiveTest {
 
     private static Primitive made(List<NvSet> parameters, Operations operations) {
         return new Primitive(Designs.id("resource.web"), "web", AgentName.OF_TEMPLATE, Optional.of("t"), Optional.empty(), parameters, List.of(), List.of(),
-                operations, Optional.empty(), Optional.empty(), Foreign.NONE);
+                operations, Optional.empty(), Optional.empty(), Foreign.NONE, TypicalTimes.UNKNOWN);
     }
 
     private static Primitive effective(Designs designs, String name) {

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class LongWorkTest {
 
@@ -34,7 +34,7 @@ class LongWorkTest {
     @Test
     void aCancelledCheckLeavesItsFactsUsable() {
         Design design = CabledDesigns.design("fence-over-cut-link");
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         Facts facts = Facts.of(design.topology());
         for (int checkpoints = 1; checkpoints < 200; checkpoints += 7) {
             AtomicInteger left = new AtomicInteger(checkpoints);

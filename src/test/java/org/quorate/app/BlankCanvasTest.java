@@ -30,7 +30,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 
 /// Draws a cluster with the pointer on a small screen, and counts the actions. `-Dblank.pictures=FOLDER` also writes pictures.
@@ -86,7 +86,8 @@ class BlankCanvasTest {
                         MachineRole.GUEST, MachineRole.GUEST, MachineRole.OPAQUE);
         assertThat(window.design().topology().all(Primitive.class).map(each -> each.agent().type())).endsWith("nginx", "pgsql");
         assertThat(window.design().topology().all(Machine.class)).allMatch(each -> canvas.getLayoutBounds().contains(card(each.name())));
-        assertThat(new Checker(Rules.standard()).check(window.design()).findings()).filteredOn(each -> each.severity() != Severity.INFO)
+        assertThat(new Checker(RuleCatalogue.standard()).check(window.design()).findings()).filteredOn(each -> each.severity()
+                != Severity.INFO)
                 .as("only what the cards show: no fencing").extracting(Finding::rule).containsExactly("FEN-02");
         assertStartsWith("pgsql", "#field-name", "#field-agent");
         for (String machine : List.of("guest1", "vm1", "remote1")) {
@@ -158,7 +159,7 @@ class BlankCanvasTest {
         assertThat(new Numbering(design, facts).lacking()).isEmpty();
         assertThat(Placement.estimate(facts).node("postfix")).get().isIn("relay1", "relay2");
         assertThat(Placement.estimate(facts).node("dovecot")).contains("imapvm");
-        assertThat(new Checker(Rules.standard()).check(design).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings())
                 .noneMatch(finding -> finding.severity() == Severity.ERROR || finding.rule().equals("REM-25"));
         assertThat(window.home().resolve("mailhub.sh")).content().contains("relay1 10.0.2.14", "relay2 10.0.2.15",
                 "/etc/libvirt/qemu/ldapvm.xml", "/etc/libvirt/qemu/winlic.xml");

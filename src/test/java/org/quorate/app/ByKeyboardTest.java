@@ -12,7 +12,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Note;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The first cluster from nothing, drawn, checked and exported with the keyboard alone: two racks with two feeds each, three cluster
 /// nodes, a remote node, two guest nodes with a web service each, a floating address beside one of them, all fenced.
@@ -75,7 +75,7 @@ class ByKeyboardTest {
     }
 
     private long errors() {
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         return checker.check(window.design()).findings().stream().map(Finding::severity).filter(Severity.ERROR::equals).count();
     }
 

@@ -31,7 +31,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.testfx.api.FxToolkit;
 
 /// A first cluster from nothing: two racks with two feeds each, three cluster nodes, a remote node, two guest nodes with a web service
@@ -70,7 +70,7 @@ class FirstClusterTest {
         window.settle();
         assertThat(window.design().topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2",
                 "fence-remote1");
-        assertThat(new Checker(Rules.standard()).check(window.design()).findings().stream()
+        assertThat(new Checker(RuleCatalogue.standard()).check(window.design()).findings().stream()
                 .filter(finding -> finding.severity() == Severity.ERROR)
                 .map(Finding::rule)).as("but that two racks are too few to lose one").containsOnly("DOM-01");
         assertThat(window.design().topology().cluster().name()).as("without it the script cannot set it up").isEqualTo("cluster");
@@ -98,7 +98,8 @@ class FirstClusterTest {
             assertThat(design.topology().all(Rack.class)).hasSize(2);
             assertThat(design.topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2", "web2",
                     "fence-remote1");
-            assertThat(new Checker(Rules.standard()).check(design).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+            assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).allMatch(finding -> finding.severity()
+                    == Severity.INFO);
         } finally {
             Frames.after(second::leave);
         }

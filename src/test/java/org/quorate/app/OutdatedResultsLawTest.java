@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
@@ -90,7 +91,7 @@ class OutdatedResultsLawTest {
     @Test
     void aFixIsNotAppliedToTheNextDesign(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).design());
-        Fix fix = new Fix("Add a site", Edit.put("Add a site", new Site(ElementId.of("north"), "north")), false);
+        Fix fix = new Fix("Add a site", Edit.put("Add a site", new Site(ElementId.of("north"), "north", Optional.empty())), false);
         try (AutoCloseable _ = window.pauseBackground()) {
             Frames.after(() -> {
                 window.parts().area().panels().guardedFix().ofAdvice(fix);

@@ -63,7 +63,7 @@ import org.quorate.lesson.Progress;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
@@ -91,7 +91,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     public static Program program(Path home, ExecutorService background, ExecutorService writer, Dialogs dialogs) {
         return new Program(new Themes(Theme.LIGHT), background, Platform::runLater, writer, new SettingsFile(home.resolve("settings")),
                 new RecoveryFolder(home.resolve("recovery")), new OpenFiles(home.resolve("open")),
-                new Portraits(home.resolve("recent")), new Keys(Map.of()), Rules.standard(), InstantSource.system(),
+                new Portraits(home.resolve("recent")), new Keys(Map.of()), RuleCatalogue.standard(), InstantSource.system(),
                 new Attempts(home.resolve("attempts"), new Progress(Optional.of(home.resolve("lessons")))),
                 new RunningCluster(List.of(home.resolve("ssh").toString()), false), (_, _) -> dialogs);
     }

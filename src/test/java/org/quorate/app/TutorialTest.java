@@ -23,7 +23,7 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.Assurance;
@@ -102,11 +102,11 @@ class TutorialTest {
         }
 
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
-        assertThat(new Checker(Rules.standard()).check(saved).findings()).isEmpty();
+        assertThat(new Checker(RuleCatalogue.standard()).check(saved).findings()).isEmpty();
         Fenceability fenceability = Fenceability.of(Facts.of(saved.topology()));
         assertThat(fenceability.assurance()).as("open only for lack of data").contains(Assurance.HAS_DEVICE);
         assertThat(fenceability.missingFact()).get().asString().contains("power").doesNotContain("cabl");
-        GoalMatrix goals = DesignCheck.of(new Checker(Rules.standard()), saved).goals();
+        GoalMatrix goals = DesignCheck.of(new Checker(RuleCatalogue.standard()), saved).goals();
         assertThat(goals.verdict()).contains(GoalVerdict.MET);
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("ip1", "nginx");

@@ -30,7 +30,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 
 /// Designs a cluster in two server rooms, in the window alone, and counts the actions: three KVM hosts and a quorum device; six guest
@@ -223,7 +223,7 @@ class TwoRoomsTest {
     }
 
     private static List<String> errors(Design design) {
-        return new Checker(Rules.standard()).check(design).errors();
+        return new Checker(RuleCatalogue.standard()).check(design).errors();
     }
 
     private static void export(TrialUser user) throws TimeoutException {

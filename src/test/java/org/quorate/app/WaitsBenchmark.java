@@ -34,7 +34,7 @@ import org.quorate.model.Design;
 import org.quorate.model.NvSet;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Measures the waits of a meeting in the real window: ten edits, every view, the advice for a missed goal, and a comparison with the
 /// saved file. `.ci/window-waits` runs it. It needs no other test class, so that it also compiles against the previous release.
@@ -75,7 +75,7 @@ public final class WaitsBenchmark {
         ExecutorService background = Threads.background();
         return new Program(new Themes(Theme.LIGHT), background, Platform::runLater, background, new SettingsFile(home.resolve("settings")),
                 new RecoveryFolder(home.resolve("recovery")), new OpenFiles(home.resolve("open")), new Portraits(home.resolve("recent")),
-                new Keys(Map.of()), Rules.standard(), InstantSource.system(),
+                new Keys(Map.of()), RuleCatalogue.standard(), InstantSource.system(),
                 new Attempts(home.resolve("attempts"), new Progress(Optional.empty())), new RunningCluster(List.of("false"), false),
                 WindowDialogs::new);
     }

@@ -12,7 +12,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 import org.quorate.template.Templates;
 
@@ -40,7 +40,7 @@ public final class CheckBenchmark {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
         Path cib = Files.writeString(Files.createTempFile("reference", ".xml"), new CibExporter().export(design, ExportOptions.DEFAULT).text());
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         for (int i = 0; i < WARM_UP; i++) {
             checker.check(design);
             Placement.estimate(Facts.of(design.topology()));

@@ -11,7 +11,7 @@ import org.quorate.cli.Answer;
 import org.quorate.export.DeploymentStages;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks the tasks and ports without which a blueprint cannot run.
 class BlueprintNeedsTest {
@@ -60,7 +60,7 @@ class BlueprintNeedsTest {
     @CsvSource({"gfs2-kvm-guests, bare-metal, 1", "gfs2-kvm-guests, bare-metal, 2", "ensa2, azure, 1", "ensa2, aws, 1"})
     void anEarlyStageHasNoErrors(String workload, String platform, int stage) {
         Design design = BundledBlueprintsTest.combination(workload, platform).create(Map.of("distribution", "rhel-9")).design();
-        assertThat(new Checker(Rules.standard()).check(DeploymentStages.design(design, stage)).errors()).isEmpty();
+        assertThat(new Checker(RuleCatalogue.standard()).check(DeploymentStages.design(design, stage)).errors()).isEmpty();
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -35,7 +35,7 @@ import org.quorate.template.ShippedGoalsTest;
 class BundledBlueprintsTest {
 
     static final Blueprints ALL = Blueprints.load(List.of());
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     static Stream<Named<Combination>> combinations() {
         return ALL.all(Blueprint.Kind.WORKLOAD).stream().flatMap(workload -> ALL.platforms(workload).stream()

@@ -19,7 +19,7 @@ import org.quorate.model.Distribution;
 import org.quorate.model.DistributionDefaults;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.ShippedGoalsTest;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
@@ -65,7 +65,7 @@ class DistributionDefaultsTest {
     void aTemplatePassesTheCheckOnTheDefaultDistribution(Template template) throws Exception {
         Design design = template(template.name(), DistributionDefaults.defaultId());
 
-        assertThat(new Checker(Rules.standard()).check(design).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
         assertThat(design.info().tasks()).isNotEmpty();
         ShippedGoalsTest.assertGoalsHold(design);
     }

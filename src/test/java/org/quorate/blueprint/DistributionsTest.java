@@ -27,7 +27,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
@@ -36,7 +36,7 @@ import org.quorate.template.Templates;
 
 class DistributionsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     static Stream<Named<Design>> onSles15() {
         return Stream.concat(

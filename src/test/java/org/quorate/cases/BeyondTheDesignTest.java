@@ -67,7 +67,7 @@ class BeyondTheDesignTest {
             "2.1.5-a3f44794f94, false"})
     void thePacemakerOfRhelFencesSeveralNodesAtOnce(String version, boolean isConcurrent) {
         assertThat(Facts.of(Designs.cluster().nodes(3).property("dc-version", version).design().topology()).fencing()
-                .isConcurrent(Optional.empty())).isEqualTo(isConcurrent);
+                .isConcurrent()).isEqualTo(isConcurrent);
     }
 
     @Test
@@ -78,8 +78,8 @@ class BeyondTheDesignTest {
         Optional<String> first = topology.all(ClusterNode.class).findFirst().orElseThrow().platform();
         List<ClusterNode> alike = topology.all(ClusterNode.class).map(node -> Components.with(node, "platform", first)).toList();
 
-        assertThat(Facts.of(topology).fencing().isConcurrent(design.info().pacemaker())).isFalse();
-        assertThat(Facts.of(topology.withElements(topology.elements().with(alike))).fencing().isConcurrent(design.info().pacemaker()))
+        assertThat(Facts.of(topology).fencing().isConcurrent()).isFalse();
+        assertThat(Facts.of(topology.withElements(topology.elements().with(alike))).fencing().isConcurrent())
                 .isTrue();
     }
 

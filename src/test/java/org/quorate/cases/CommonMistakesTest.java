@@ -13,7 +13,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Each is told as people write it, and is not once it is mended.
 class CommonMistakesTest {
@@ -93,7 +93,7 @@ class CommonMistakesTest {
     /// Returns the case and the text of each finding of the rule, and the reason if the rule is skipped.
     private static List<Map.Entry<String, String>> check(String rule, Mistake mistake, String part) {
         Design design = Listings.text("node 1: n1\nnode 2: n2\nprimitive f stonith:external/sbd\n" + mistake.cluster().replace("@", part));
-        CheckResult result = new Checker(Rules.standard()).check(design);
+        CheckResult result = new Checker(RuleCatalogue.standard()).check(design);
         assertThat(result.findings()).extracting(Finding::rule).contains("RES-24");
         return Stream.concat(
                 result.findings().stream().filter(each -> each.rule().equals(rule))

@@ -25,7 +25,7 @@ import org.quorate.model.SharedStorage;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.agreement.ActionComparison;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.schedule.CrmSimulate;
@@ -416,7 +416,7 @@ class FenceEffectTest {
         String inGuest = ON_N1.replace("]", ", {location: a, resource: web, node: z1, score: INFINITY, discovery: exclusive}]");
         Design design = design(cluster(vm("disk", "requires: quorum, remote-node: z1") + web, BY_BMC + inGuest));
 
-        assertThat(DesignCheck.of(new Checker(Rules.standard()), design).goals().required()).isNotEmpty()
+        assertThat(DesignCheck.of(new Checker(RuleCatalogue.standard()), design).goals().required()).isNotEmpty()
                 .allSatisfy(cell -> assertThat(cell.finding().orElseThrow().label()).contains("OPS-14"));
     }
 

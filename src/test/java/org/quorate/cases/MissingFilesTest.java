@@ -14,7 +14,7 @@ import org.quorate.cli.JsonAnswers;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import tools.jackson.databind.JsonNode;
 
 /// A CIB alone, a corosync.conf alone: what the other file would say is neither true nor false.
@@ -36,7 +36,7 @@ class MissingFilesTest {
         assertThat(alone.rules()).doesNotContain("NOD-10", "QUO-06", "FEN-28");
         assertThat(alone.rules("unjudged")).contains("NOD-10", "QUO-06", "FEN-28");
         assertThat(CheckAnswer.to("ipmi2.xml", "n2.conf").rules()).contains("FEN-28");
-        assertThat(new Checker(Rules.standard()).check(Listings.cases("ipmi2.xml", "n2.conf")).unjudged())
+        assertThat(new Checker(RuleCatalogue.standard()).check(Listings.cases("ipmi2.xml", "n2.conf")).unjudged())
                 .noneMatch(CheckResult.Unjudged::ofFile);
     }
 

@@ -19,7 +19,7 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Fencing by sbd, wherever it shows. Held against Pacemaker's and sbd's sources, since it needs a watchdog to run.
 class SbdTest {
@@ -156,7 +156,7 @@ class SbdTest {
     }
 
     private static Map<String, MissingData> skipped(String... files) {
-        return new Checker(Rules.standard()).check(Listings.cases(files)).unjudged().stream()
+        return new Checker(RuleCatalogue.standard()).check(Listings.cases(files)).unjudged().stream()
                 .collect(Collectors.toMap(CheckResult.Unjudged::rule, CheckResult.Unjudged::missing));
     }
 

@@ -26,7 +26,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks a virtual machine whose libvirt definition has a disk on a cluster file system.
 class VirtualMachineDisksTest {
@@ -53,7 +53,7 @@ class VirtualMachineDisksTest {
     }
 
     private static List<Finding> findings(Design design) {
-        return new Checker(Rules.standard()).check(design).findings().stream()
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream()
                 .filter(finding -> Set.of("RES-38", "RES-47").contains(finding.rule())).toList();
     }
 

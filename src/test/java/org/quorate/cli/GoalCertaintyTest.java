@@ -8,7 +8,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import tools.jackson.databind.JsonNode;
 
 /// Changes a design that meets its goals in ways that must, or must not, change the verdict.
@@ -52,7 +52,7 @@ class GoalCertaintyTest {
     @Test
     void theMatrixNamesTheFindingWithOrWithoutAnEarlierCheck() {
         Design design = GoalCases.parsed(UNCOLOCATED);
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         assertThat(DesignCheck.of(checker, design).assess(GoalScope.REQUIRED).goals().required()).hasSize(2)
                 .isEqualTo(DesignCheck.of(checker, design).goals().required())
                 .isEqualTo(DesignCheck.of(checker, design).goals(GoalScope.ALL).required())

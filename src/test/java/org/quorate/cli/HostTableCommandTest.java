@@ -34,7 +34,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.MissingData;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.HostTable;
 import org.quorate.spreadsheet.Sheet;
@@ -217,7 +217,7 @@ class HostTableCommandTest {
     }
 
     private List<MissingData> skipped() throws IOException, UnusableFileException {
-        return new Checker(Rules.standard()).check(read()).unjudged().stream().map(CheckResult.Unjudged::missing).toList();
+        return new Checker(RuleCatalogue.standard()).check(read()).unjudged().stream().map(CheckResult.Unjudged::missing).toList();
     }
 
     static Stream<byte[]> variants() {

@@ -13,7 +13,7 @@ import org.quorate.advice.Advise;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.search.StepGoals;
@@ -22,7 +22,7 @@ import org.quorate.simulate.goal.search.StepGoalsTest;
 /// Verdicts follow what the rules know, whether or not a finding is accepted.
 class KnownFactsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static String design(String name) throws IOException {
         return Files.readString(Path.of("src/test/resources/verdicts", name + ".yaml"));

@@ -16,7 +16,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks that the output for people does not grow with alike nodes.
 class LargeOutputTest {
@@ -61,7 +61,7 @@ class LargeOutputTest {
 
     @Test
     void aReportWithProceduresDoesNotGrow() throws IOException {
-        String accepted = new Checker(Rules.standard()).check(racks(28).design()).findings().stream().map(Finding::rule).distinct()
+        String accepted = new Checker(RuleCatalogue.standard()).check(racks(28).design()).findings().stream().map(Finding::rule).distinct()
                 .map("{rule: %s, reason: known}"::formatted).collect(Collectors.joining(", ", "settings: {waivers: [", "]}\n"));
         String small = report(14, accepted);
         String large = report(28, accepted);

@@ -29,7 +29,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.StepGoals;
@@ -146,7 +146,7 @@ class OneFigureLawTest {
     /// A report on a design with errors has no summary of failovers.
     private static Design withoutErrors(Design design) {
         Map<String, String> severities = new HashMap<>();
-        Rules.standard().checks().forEach(rule -> severities.put(rule.id(), "off"));
+        RuleCatalogue.standard().checks().forEach(rule -> severities.put(rule.id(), "off"));
         return design.withSettings(new Settings(List.of(), severities));
     }
 

@@ -20,7 +20,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 /// For each service, failure and start state, all outputs have the same verdict and downtime, and they count findings alike.
 class OneVerdictLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final List<String> DESIGNS = List.of("pair-lun-one-host", "reconnect-60", "pair-rack", "pair-slow-stop");
     private static final List<String> KINDS = List.of("crash", "host", "network", "power", "storage", "rack", "return", "cold-start");
     /// Each adds a fault, a doubt, a missing fact or an acceptance.

@@ -22,7 +22,7 @@ import org.quorate.model.Design;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.whatif.WhatIf;
@@ -55,7 +55,7 @@ class StartStateTest {
     void aDegradedStatusIsTheStateOfPicturesAndPredictionsButNotOfFindings() throws IOException, UnusableFileException {
         List<NamedText> files = List.of(new NamedText("cib.xml", Files.readString(Path.of(DEGRADED))));
         Design design = Importer.read(files, false).design();
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         Review review = Review.of(design, "", Status.of(Importer.status(files)), checker);
         Facts found = review.found().orElseThrow();
         WhatIf whatIf = WhatIf.of(found, Engine.BUILT_IN);

@@ -28,7 +28,7 @@ import org.quorate.model.Distribution;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Fixes;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class VersionCasesTest {
 
@@ -41,7 +41,7 @@ class VersionCasesTest {
     }
 
     private static List<Finding> findings(Design design, String... rules) {
-        return new Checker(Rules.standard()).check(design, Facts.of(design.topology()), Set.of(rules)::contains).findings();
+        return new Checker(RuleCatalogue.standard()).check(design, Facts.of(design.topology()), Set.of(rules)::contains).findings();
     }
 
     @Test
@@ -95,7 +95,7 @@ class VersionCasesTest {
     }
 
     private static List<String> errors(Design design, String platform) {
-        return new Checker(Rules.standard()).check(Versioned.on(design, platform)).findings().stream()
+        return new Checker(RuleCatalogue.standard()).check(Versioned.on(design, platform)).findings().stream()
                 .filter(finding -> finding.severity() == Severity.ERROR).map(Finding::rule).toList();
     }
 

@@ -26,7 +26,7 @@ import org.quorate.model.Settings;
 import org.quorate.model.edit.Changes;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Results depend on the version and on the values of options, not on how these are specified.
 class VersionLawTest {
@@ -41,7 +41,7 @@ class VersionLawTest {
             "remove-after-stop=true", "crmd-transition-delay=3s", "cluster-ipc-limit=900");
     private static final List<String> FORMATS = List.of("pcs", "cib", "crmsh", "ansible", "corosync");
     private static final ExportOptions PLAIN = ExportOptions.DEFAULT.withStyle("plain");
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("quorate.seeds", 14));

@@ -141,6 +141,6 @@ class DesignFileTest {
     }
 
     private static Design titled(String title) {
-        return Design.EMPTY.withInfo(new Info(title, "", "", "", Optional.empty(), Optional.empty()));
+        return Design.EMPTY.withInfo(new Info(title, "", "", "", List.of(), Optional.empty(), Optional.empty()));
     }
 }

@@ -50,7 +50,7 @@ class InPlaceTest {
     private static UnaryOperator<Design> waive(String... rules) {
         return design -> design.withSettings(
                 design.settings().withWaivers(List.of(rules).stream()
-                        .map(rule -> new Settings.Waiver(rule, Optional.empty(), "", "", Optional.empty())).toList()));
+                        .map(rule -> new Settings.Waiver(rule, Optional.empty(), "", "", Optional.empty(), Optional.empty())).toList()));
     }
 
     @Test

@@ -114,7 +114,7 @@ class MigrationsTest {
         Path file = Files.writeString(directory.resolve("web.yaml"), VERSION_1);
         DesignText.Parsed parsed = DesignFile.read(file);
         Settings.Waiver waiver = new Settings.Waiver("NET-05", Optional.empty(), "A second switch is ordered.", "A. Miller",
-                Optional.of(LocalDate.of(2030, 3, 1)));
+                Optional.of(LocalDate.of(2030, 3, 1)), Optional.empty());
         DesignFile.write(file, parsed.design().withSettings(parsed.design().settings().withWaivers(List.of(waiver))), parsed.comments());
 
         assertThat(file).content().startsWith("quorate: 2\n")
@@ -127,7 +127,8 @@ class MigrationsTest {
     void aScenarioThatAsksForATimeMakesItVersion2(@TempDir Path directory) throws IOException, UnusableFileException {
         Path file = Files.writeString(directory.resolve("web.yaml"), VERSION_1);
         DesignText.Parsed parsed = DesignFile.read(file);
-        Scenario.Expectation expected = new Scenario.Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), true, Optional.of(60));
+        Scenario.Expectation expected = new Scenario.Expectation(Optional.empty(), Map.of(), List.of(), List.of(), List.of(), true,
+                Optional.of(60), Map.of());
         Scenario scenario = new Scenario("quick", "", List.of(List.of("a")), expected);
         DesignFile.write(file, parsed.design().withScenarios(List.of(scenario)), parsed.comments());
 

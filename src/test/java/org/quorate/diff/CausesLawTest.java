@@ -21,13 +21,13 @@ import org.quorate.model.Element;
 import org.quorate.model.Elements;
 import org.quorate.model.Resource;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A comparison reports no consequence without the change that causes it.
 class CausesLawTest {
 
     private static Comparison compare(Design before, Design after) {
-        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard()));
+        return Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard()));
     }
 
     private static Map<Consequence, List<ObjectChange>> causes(Designs before, Designs after) {

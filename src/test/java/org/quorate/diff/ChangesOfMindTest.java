@@ -20,7 +20,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A new name or role is one change, although it is listed as a removal and an addition.
 class ChangesOfMindTest {
@@ -36,7 +36,7 @@ class ChangesOfMindTest {
     }
 
     private static Comparison compared(Design before, Design after) {
-        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard()));
+        return Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard()));
     }
 
     @ParameterizedTest

@@ -27,14 +27,14 @@ import org.quorate.model.Settings;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
 /// What a change means, and which of its parts is the reason.
 class ComparisonTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Comparison compared(Design before, Design after) {
         return Comparison.of(before, after, Optional.empty(), CHECKER);

@@ -9,12 +9,12 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.work.CountedWork;
 
 class KnownFactsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Design preferringNode2(String score) {
         return Designs.cluster().nodes(3).links(1).fenceEach().resourceDefault("resource-stickiness", "100").resource("web")

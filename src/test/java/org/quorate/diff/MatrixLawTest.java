@@ -38,7 +38,7 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RandomMachineRoom;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
@@ -144,7 +144,8 @@ class MatrixLawTest {
         if (worse.isEmpty()) {
             return 0;
         }
-        List<Consequence> reported = Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).consequences().stream()
+        List<Consequence> reported = Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).consequences()
+                .stream()
                 .filter(each -> !each.isGain()).toList();
         for (GoalCell cell : worse) {
             String failure = Consequence.OF_SINGLE + cell.worst().orElseThrow().failure().name();

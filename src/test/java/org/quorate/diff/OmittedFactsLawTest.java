@@ -18,12 +18,12 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Deleting facts from a design improves nothing in a comparison, and hides no real cure.
 class OmittedFactsLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final int SEEDS = 6;
     /// Each kind of fact, as the design writes it. A line that ends with a comment is an object to which the facts of that kind refer.
     private static final List<Pattern> FACTS = List.of(", supplies: \\[.*?]|.*# supplies", ", place: \\w+|.*# place",

@@ -24,7 +24,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// What the cluster does with a new configuration, as Pacemaker's own scheduler plans it.
 class ResourceMovesTest {
@@ -82,7 +82,7 @@ class ResourceMovesTest {
         Design before = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("a").resource("b").design();
         Design after = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("new").resource("a").resource("b").design();
 
-        assertThat(Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).moves())
+        assertThat(Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).moves())
                 .extracting(move -> move.kind() + " " + move.resource()).containsExactly("START new");
     }
 

@@ -12,7 +12,7 @@ import org.quorate.export.change.Differences;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.search.WeakDesigns;
 
 class SecondPathsTest {
@@ -62,7 +62,7 @@ class SecondPathsTest {
     }
 
     private static List<Consequence> paths(Design before, Design after) {
-        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).consequences().stream()
+        return Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).consequences().stream()
                 .filter(each -> each.key().startsWith(SecondPaths.KEY)).toList();
     }
 }

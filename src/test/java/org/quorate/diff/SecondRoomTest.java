@@ -11,7 +11,7 @@ import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A rack moves to a new room, and two remote nodes become guest nodes.
 class SecondRoomTest {
@@ -24,7 +24,7 @@ class SecondRoomTest {
 
     private static Comparison compared(String before, String after) throws Exception {
         return Comparison.of(DesignText.parse("before.yaml", before).design(), DesignText.parse("after.yaml", after).design(),
-                Optional.empty(), new Checker(Rules.standard()));
+                Optional.empty(), new Checker(RuleCatalogue.standard()));
     }
 
     private static String steps(String before, String after) throws Exception {

@@ -15,7 +15,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalVerdict;
 
 class VariantSummaryTest {
@@ -25,7 +25,7 @@ class VariantSummaryTest {
     }
 
     private static VariantSummary summary(Design before, Design after) {
-        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).summary().orElseThrow();
+        return Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).summary().orElseThrow();
     }
 
     private static List<String> values(List<SummaryRow> rows) {

@@ -268,7 +268,8 @@ class DrawingTest {
     @Test
     void controlCharactersAreShownAsSuch() {
         Design design = Designs.cluster().design();
-        Design hostile = design.withTopology(design.topology().withElements(design.topology().elements().with(new Site(Designs.id("hall"), "a\u0007\u009bb"))));
+        Design hostile = design.withTopology(design.topology()
+                .withElements(design.topology().elements().with(new Site(Designs.id("hall"), "a\u0007\u009bb", Optional.empty()))));
         assertThat(words(hostile)).contains("a␣␣b");
     }
 

@@ -35,7 +35,7 @@ import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.report.AcceptanceTests;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.Play;
 
 /// The acceptance tests of a report, played on the cluster that it is about: each sentence comes true, and no later than it says.
@@ -129,7 +129,8 @@ class AcceptanceOnAClusterTest {
     static Stream<AcceptanceTest> tests() {
         Design design = design();
         return AcceptanceTests
-                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()))).stream();
+                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(RuleCatalogue.standard())))
+                .stream();
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.report.AcceptanceTests;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.event.Event;
 
 /// The acceptance tests in which a link or the quorum device fails, played with the report's own commands: the loss is noticed, and the
@@ -46,7 +46,7 @@ class SparePartsOnAClusterTest {
                 .addresses("pine2", "10.85.0.12", "10.86.0.12").qdevice(algorithm).qdeviceNet("host", "arbiter").qdeviceNet("tls", "off")
                 .design();
         Files.writeString(folder.resolve("corosync.conf"), new CorosyncExporter().export(design, ExportOptions.DEFAULT).text());
-        List<AcceptanceTest> tests = AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard())));
+        List<AcceptanceTest> tests = AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard())));
         try (RealCluster cluster = RealCluster.up(folder, SPECIFICATION)) {
             say(cluster, "arbiter", "corosync-qnetd-certutil -i; systemctl start corosync-qnetd");
             List.of("pine1", "pine2").forEach(node -> say(cluster, node, "systemctl start corosync-qdevice"));

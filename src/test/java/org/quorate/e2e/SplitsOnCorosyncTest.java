@@ -28,7 +28,7 @@ import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.report.AcceptanceTests;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.quorum.Partitioning;
 import org.quorate.simulate.whatif.Outcome;
 
@@ -85,7 +85,7 @@ class SplitsOnCorosyncTest {
             "udpu, 4, pine1", "udpu, 6, pine2+pine3", "udpu, 6, pine3"})
     void theCommandsCreateThePredictedPartitions(String transport, String links, String split) {
         Design design = design(transport, links, split);
-        Review review = Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()));
+        Review review = Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(RuleCatalogue.standard()));
         List<Stage> stages =
                 AcceptanceTests.of(review).stream().filter(test -> test.title().equals("Split")).findFirst().orElseThrow().stages();
         Outcome outcome = review.whatIf().next(review.whatIf().running(), stages.getFirst().events());

@@ -26,7 +26,7 @@ import org.quorate.model.Design;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
@@ -90,7 +90,7 @@ class UnusualCharactersTest {
 
     @Test
     void theReportIsWrittenAsHtmlAndPdf() throws Exception {
-        Review review = Review.of(design(), DESIGN, Optional.empty(), new Checker(Rules.standard()));
+        Review review = Review.of(design(), DESIGN, Optional.empty(), new Checker(RuleCatalogue.standard()));
         assertThat(textOf(ReportText.bytes(review, Path.of("report.pdf")))).contains("Shop ", "n1");
         assertThat(ReportText.missing(design(), Path.of("report.pdf")).orElseThrow()).contains("中").doesNotContain("\033");
     }

@@ -29,7 +29,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -41,7 +41,7 @@ import org.quorate.simulate.whatif.placement.Engine;
 /// @param subjects the objects of the finding that a fix is for, or the object whose failure a suggestion is for
 record OfferedChange(String source, String label, List<ElementId> subjects, Edit edit) {
 
-    static final Checker CHECKER = new Checker(Rules.standard());
+    static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     /// The start of the addresses that the user enters.
     static final String ENTERED = "198.51.100.";
 

@@ -21,12 +21,12 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks that different findings of one check have different ids.
 class FindingIdLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static List<List<String>> collisions(Design design) {
         return CHECKER.check(design).findings().stream().collect(Collectors.groupingBy(Finding::id,

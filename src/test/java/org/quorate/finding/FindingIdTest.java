@@ -21,11 +21,11 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
 import org.quorate.rules.RulePage;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class FindingIdTest {
 
-    /// Uses only the released API, and gives its findings neither subjects nor a case.
+    /// Gives its findings neither subjects nor a case.
     private static final class NoTestResources implements Rule {
 
         @Override
@@ -41,7 +41,7 @@ class FindingIdTest {
         @Override
         public Stream<Problem> check(Facts facts) {
             return facts.topology().all(Primitive.class).filter(each -> each.name().startsWith("test"))
-                    .map(each -> Problem.of(each.name() + " is a test resource.").fix(Remedy.remove(each)));
+                    .map(each -> Problem.of(each.name() + " is a test resource.").at(each.name()).fix(Remedy.remove(each)));
         }
     }
 
@@ -51,7 +51,7 @@ class FindingIdTest {
 
     private static Finding lowConsensus(String consensus) {
         Design design = Designs.cluster().nodes(3).totem("token", "5000").totem("consensus", consensus).design();
-        return new Checker(Rules.standard()).check(design).findings().stream()
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream()
                 .filter(finding -> finding.target().option().equals(Optional.of("consensus"))).findFirst().orElseThrow();
     }
 
@@ -63,8 +63,8 @@ class FindingIdTest {
     }
 
     @Test
-    void findingsOfAReleasedCustomRuleStayDistinct() {
-        Checker checker = new Checker(Rules.standard().with(List.of(new NoTestResources())));
+    void theOptionDistinguishesTheFindingsOfACustomRule() {
+        Checker checker = new Checker(RuleCatalogue.standard().with(List.of(new NoTestResources())));
         Design design = Designs.cluster().nodes(3).resource("test1").resource("test2").design();
 
         List<Correction> applied = new Fixer(checker)

@@ -22,7 +22,7 @@ class SimilarFindingsTest {
         List<ElementId> subjects = Stream.of(objects).map(Designs::id).toList();
         FindingTarget target = new FindingTarget(subjects.stream().findFirst(), Optional.of(option), Optional.empty());
         return new Finding(rule, severity, "About " + subjects, subjects, List.of(), List.of(), Optional.empty(), false,
-                Optional.of(caseId), target, Set.of(), List.of());
+                Optional.of(caseId), target, Set.of(), List.of(), Optional.empty());
     }
 
     private static Finding on(String... objects) {

@@ -27,7 +27,7 @@ import org.quorate.model.Sbd;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Machines and networks from the files of support reports, under the names that they have there.
 class HardwareTest {
@@ -98,7 +98,7 @@ class HardwareTest {
     }
 
     private List<String> warnings() throws Exception {
-        return new Checker(Rules.standard()).check(imported().design()).findings().stream()
+        return new Checker(RuleCatalogue.standard()).check(imported().design()).findings().stream()
                 .filter(finding -> finding.severity() != Severity.INFO).map(Finding::rule).toList();
     }
 

@@ -22,7 +22,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Scripts, playbooks and copied screens lose no rule that has its values.
 class InputFormsTest {
@@ -47,7 +47,7 @@ class InputFormsTest {
     }
 
     private static CheckResult check(String... texts) throws Exception {
-        return new Checker(Rules.standard()).forCluster().check(AssumeNothingElse.none(read(texts).design()));
+        return new Checker(RuleCatalogue.standard()).forCluster().check(AssumeNothingElse.none(read(texts).design()));
     }
 
     private static List<String> skippedForInput(CheckResult result) {

@@ -14,7 +14,7 @@ import org.quorate.finding.Finding;
 import org.quorate.importing.source.Source;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// What holds for each import that knows only parts of a cluster.
 final class Partial {
@@ -34,7 +34,7 @@ final class Partial {
     /// the rules that find something in it, once it is saved and opened again
     static List<String> findings(Design design) throws Exception {
         Design saved = DesignText.parse("saved", DesignText.write(design, Comments.NONE)).design();
-        return new Checker(Rules.standard()).check(saved).findings().stream().map(Finding::rule).toList();
+        return new Checker(RuleCatalogue.standard()).check(saved).findings().stream().map(Finding::rule).toList();
     }
 
     /// It has no finding that the whole lacks, and does not differ from the whole.

@@ -105,7 +105,8 @@ class ReimportTest {
         Corosync.Link link = cluster.corosync().links().getFirst();
         Corosync wired = cluster.corosync().withLinks(List.of(Components.with(link, "network", Optional.of(ElementId.of("net1")))));
         Topology known = new Topology(drawn.topology().elements(), cluster.withCorosync(wired),
-                new Intentions(Optional.of(1), Optional.empty(), false, false));
+                new Intentions(Optional.of(1), Optional.empty(), false, false, Optional.empty(), Optional.empty(), Optional.empty(),
+                        Optional.empty()));
         design = drawn.withTopology(known).withSettings(new Settings(List.of(new Settings.Waiver("NOD-01", Optional.of(alpha.id()), "accepted")), Map.of()));
     }
 

@@ -36,12 +36,13 @@ class PreviousPositionsTest {
     @Test
     void whatComesOutOfAFoldedSiteLiesOverNothing() {
         Rack inside = new Rack(RACK, "rack", Optional.of(NORTH));
-        Design open = design(new Diagram(Map.of()), new Site(NORTH, "north"), new Site(SOUTH, "south"), inside);
+        Design open = design(new Diagram(Map.of()), new Site(NORTH, "north", Optional.empty()), new Site(SOUTH, "south", Optional.empty()),
+                inside);
         PreviousPositions seats = seats(open, PreviousPositions.NONE);
         Diagram folded =
                 new Diagram(Map.of(NORTH, new Spot(Optional.of(new Point(0, 0)), Optional.empty(), true, false), SOUTH, Spot.at(0, 80)));
         seats = seats(open.withDiagram(folded), seats);
-        Design without = design(folded, new Site(SOUTH, "south"), new Rack(RACK, "rack", Optional.empty()));
+        Design without = design(folded, new Site(SOUTH, "south", Optional.empty()), new Rack(RACK, "rack", Optional.empty()));
         Arrangement arrangement = Packing.arrange(Layouts.tree(without), without.diagram(), seats);
         Rect south = arrangement.bounds(SOUTH).orElseThrow();
         assertThat(south.y()).isEqualTo(80);

@@ -29,7 +29,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The lessons that come with the program, and what is said of lessons with mistakes.
 class LessonsTest {
@@ -186,7 +186,7 @@ class LessonsTest {
         Score score = changed(Lessons.all().get(3), "stonith-enabled: \"true\"", "stonith-enabled: \"false\"");
         assertThat(score.points()).isZero();
         assertThat(score.missed()).extracting(Goal::explained)
-                .contains("FEN-03 is fixed (%s)".formatted(Rules.standard().page("FEN-03").orElseThrow().title()));
+                .contains("FEN-03 is fixed (%s)".formatted(RuleCatalogue.standard().page("FEN-03").orElseThrow().title()));
     }
 
     @Test

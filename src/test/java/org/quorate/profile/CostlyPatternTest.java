@@ -16,7 +16,7 @@ import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CostlyPatternTest {
 
@@ -60,7 +60,7 @@ class CostlyPatternTest {
     void theWindowGetsAFinding() throws IOException, UnusableFileException {
         Path file = design("fence_shop: cuts power if mode=PATTERN");
         Design design = DesignFile.read(file).design();
-        Profiles profiles = new Profiles(Rules.standard(), Optional.empty(), folder.resolve("absent.yaml"));
+        Profiles profiles = new Profiles(RuleCatalogue.standard(), Optional.empty(), folder.resolve("absent.yaml"));
 
         assertThat(profiles.check(design, Facts.of(design.topology()), Optional.of(file)).findings())
                 .filteredOn(finding -> finding.rule().equals("profile")).singleElement()

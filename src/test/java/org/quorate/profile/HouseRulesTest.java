@@ -20,11 +20,12 @@ import org.quorate.model.Design;
 import org.quorate.model.Elements;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The profile that docs/custom-rules.md shows does what the page says.
 class HouseRulesTest {
 
-    private static final Rules STANDARD = Rules.standard();
+    private static final Rules STANDARD = RuleCatalogue.standard();
 
     @TempDir
     private static Path folder;

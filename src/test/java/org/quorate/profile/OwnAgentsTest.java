@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.cli.Answer;
 import org.quorate.cli.SimulateAnswer;
 import org.quorate.finding.UnusableFileException;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class OwnAgentsTest {
 
@@ -57,7 +57,7 @@ class OwnAgentsTest {
 
     @Test
     void aFullAgentNameAndPlaceholdersNeedNoQuotes() throws UnusableFileException {
-        assertThat(ProfileText.parse("p", "quorate: 3\nagents:\n  ocf:shop:vip: owns address {ip}\n", Rules.standard()).agents())
+        assertThat(ProfileText.parse("p", "quorate: 3\nagents:\n  ocf:shop:vip: owns address {ip}\n", RuleCatalogue.standard()).agents())
                 .isEqualTo(Map.of("ocf:shop:vip", "owns address {ip}"));
     }
 
@@ -67,14 +67,14 @@ class OwnAgentsTest {
             "quorate: 3\nagents: {a: is nothing}", "quorate: 4\nagents: {a: is keeps-data}",
             "quorate: 3\nagents: {a: [is server]}"})
     void aMistakeIsRefused(String profile) {
-        assertThatThrownBy(() -> ProfileText.parse("p", profile, Rules.standard())).isInstanceOf(UnusableFileException.class);
+        assertThatThrownBy(() -> ProfileText.parse("p", profile, RuleCatalogue.standard())).isInstanceOf(UnusableFileException.class);
     }
 
     @Test
     void format7SaysThatAnAgentKeepsData() throws Exception {
         String profile = "quorate: 7\nagents: {a: is keeps-data, b: connects clients 80/tcp}";
 
-        assertThat(ProfileText.parse("p", profile, Rules.standard()).agents()).containsKeys("a", "b");
+        assertThat(ProfileText.parse("p", profile, RuleCatalogue.standard()).agents()).containsKeys("a", "b");
     }
 
     @Test

@@ -22,10 +22,11 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ProfileSlipsTest {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
     private static final String HEAD = "quorate: 3\nagents:\n  ";
 
     @ParameterizedTest

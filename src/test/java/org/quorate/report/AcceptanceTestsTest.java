@@ -22,13 +22,13 @@ import org.quorate.model.Scenario;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class AcceptanceTestsTest {
 
     private static List<AcceptanceTest> tests(Design design) {
         return AcceptanceTests
-                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard())));
+                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(RuleCatalogue.standard())));
     }
 
     private static AcceptanceTest test(List<AcceptanceTest> tests, String title) {

@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CapacitySectionTest {
 
     private static String section(String sample) {
         StringBuilder html = new StringBuilder();
         CapacitySection
-                .of(Review.of(FixedDesigns.named(sample), "", Optional.empty(), new Checker(Rules.standard())))
+                .of(Review.of(FixedDesigns.named(sample), "", Optional.empty(), new Checker(RuleCatalogue.standard())))
                 .forEach(part -> part.write(html));
         return html.toString();
     }

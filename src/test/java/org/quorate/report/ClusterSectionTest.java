@@ -9,14 +9,14 @@ import org.quorate.Designs;
 import org.quorate.export.svg.BandPages;
 import org.quorate.layout.cluster.ClusterDesigns;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ClusterSectionTest {
 
     @Test
     void theReportDrawsTheClusterAndListsFoldedNodes() {
         StringBuilder html = new StringBuilder();
-        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", Optional.empty(), new Checker(Rules.standard())))
+        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", Optional.empty(), new Checker(RuleCatalogue.standard())))
                 .forEach(part -> part.write(html));
 
         assertThat(html).contains(">node1<", "remote1 to remote12");

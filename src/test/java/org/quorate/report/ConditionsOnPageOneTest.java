@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Only what is shown gets a tick, and no later page contradicts page 1.
 @Tag("wording")
@@ -29,7 +29,8 @@ class ConditionsOnPageOneTest {
     private static String report(String yaml) throws Exception {
         Design design = DesignText.parse("design.yaml", yaml).design();
         String html = ReportText
-                .html(Review.of(design, "", Optional.empty(), new Checker(Rules.standard(), Map.of(), () -> LocalDate.of(2030, 1, 1))));
+                .html(Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard(), Map.of(), () -> LocalDate.of(2030, 1,
+                        1))));
         return html.replaceAll("<svg[^>]*class=\"sign (\\w+)\".*?</svg>", "[$1]").replaceAll("(?s)<style>.*?</style>|<svg.*?</svg>", "")
                 .replace("<h2>", "##").replaceAll("<(td|th|small)\\b[^>]*>", " ").replaceAll("<[^>]*>", "").replaceAll("\\s+", " ");
     }

@@ -12,12 +12,12 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class FigureTest {
 
     private static List<String> sections(Design design) {
-        return Figure.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).stream().map(section -> {
+        return Figure.of(Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard()))).stream().map(section -> {
             StringBuilder html = new StringBuilder();
             section.write(html);
             return html.toString();

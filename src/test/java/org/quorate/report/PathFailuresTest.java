@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class PathFailuresTest {
 
@@ -24,12 +24,12 @@ class PathFailuresTest {
     void aTestExpectsAnOutageThatTheStatusHides() {
         Design design =
                 CabledDesigns.design("client-switch", "\ncluster:", "\nscenarios: [{scenario: cut, steps: [[sw-public]]}]\ncluster:");
-        assertThat(AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).toString())
+        assertThat(AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard()))).toString())
                 .contains("run, but are unreachable");
     }
 
     private static List<String> events(String design) {
-        Review review = Review.of(CabledDesigns.design(design), "", Optional.empty(), new Checker(Rules.standard()));
+        Review review = Review.of(CabledDesigns.design(design), "", Optional.empty(), new Checker(RuleCatalogue.standard()));
         return AcceptanceTests.of(review).stream().flatMap(test -> test.stages().stream()).flatMap(stage -> stage.events().stream())
                 .map(review.whatIf().words()::of).toList();
     }

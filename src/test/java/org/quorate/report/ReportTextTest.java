@@ -43,7 +43,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Status;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
@@ -66,7 +66,7 @@ class ReportTextTest {
     }
 
     private static Review newReview(Design design) {
-        return Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()));
+        return Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(RuleCatalogue.standard()));
     }
 
     private static String report(Design design) {
@@ -87,7 +87,7 @@ class ReportTextTest {
     }
 
     private static Finding finding(Design design, String rule) {
-        return new Checker(Rules.standard()).check(design).findings().stream().filter(each -> each.rule().equals(rule)).findFirst()
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream().filter(each -> each.rule().equals(rule)).findFirst()
                 .orElseThrow();
     }
 
@@ -97,7 +97,7 @@ class ReportTextTest {
     }
 
     private static String harm(Design design, String rule) {
-        return text(Html.escaped(Wording.harm(finding(design, rule), Rules.standard())));
+        return text(Html.escaped(Wording.harm(finding(design, rule), RuleCatalogue.standard())));
     }
 
     @Test
@@ -144,12 +144,12 @@ class ReportTextTest {
         Design found = Importer.read(List.of(named(folder.resolve("cib.xml")), named(folder.resolve("corosync.conf"))), false).design();
         Design mended = Designs.cluster().nodes(3).links(2).fenceEach().resource("web").design();
 
-        assertThat(text(ReportText.html(review(mended).since(found, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(mended).since(found, new Checker(RuleCatalogue.standard())))))
                 .contains("Without the changes, the cluster does not start apache", harm(found, "REM-01"), harm(found, "REM-19"),
                         "Because of its findings (")
                 .doesNotContain("REM-19: apache-with-vm");
         Finding unexplained = new Finding("REM-19", Severity.ERROR, "m", List.of(), List.of(), List.of());
-        assertThat(Wording.harm(unexplained, Rules.standard())).matches("In general: .+");
+        assertThat(Wording.harm(unexplained, RuleCatalogue.standard())).matches("In general: .+");
         assertThat(text(report(found))).contains("The predictions may be wrong");
     }
 
@@ -171,7 +171,7 @@ class ReportTextTest {
     void namesStayTextAndPasswordsStayOut() throws IOException, SAXException, ParserConfigurationException {
         String hostile = "<script>alert(1)</script>&\"'";
         Design design = Designs.cluster().nodes(3).fence("f1", "fence_ipmilan").param("f1", "password", "hunter2").resource("web").design();
-        Design named = design.withInfo(new Info(hostile + "\"} body{display:none", "", hostile, hostile,
+        Design named = design.withInfo(new Info(hostile + "\"} body{display:none", "", hostile, hostile, List.of(),
                 Optional.empty(), Optional.empty()));
         String report = report(named);
         assertThat(parsed(report).getElementsByTagName("script").getLength()).isZero();
@@ -184,7 +184,7 @@ class ReportTextTest {
     void itSaysWhatHasChangedByConsequence() {
         Design before = template("three-node-remotes-guests");
         Design after = Edit.remove("", List.of(ElementId.of("fence-node1"))).apply(before);
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         assertThat(text(ReportText.html(review(after).since(before, checker)))).contains("Changed since revision 1", "fence-node1");
         assertThat(text(ReportText.html(review(before).since(before, checker)))).contains("The configuration is unchanged.");
         assertThat(text(report(before))).doesNotContain("Changed since");
@@ -205,7 +205,7 @@ class ReportTextTest {
 
     @Test
     void aPdfTellsWhichLettersItLacks() {
-        Design design = Design.EMPTY.withInfo(new Info("数据-Ω", "", "", "", Optional.empty(), Optional.empty()));
+        Design design = Design.EMPTY.withInfo(new Info("数据-Ω", "", "", "", List.of(), Optional.empty(), Optional.empty()));
         assertThat(ReportText.missing(design, Path.of("x.PDF"))).hasValueSatisfying(text -> assertThat(text).contains(": 数据."));
         assertThat(ReportText.missing(design, Path.of("x.html"))).isEmpty();
     }
@@ -239,7 +239,7 @@ class ReportTextTest {
         Design after =
                 Designs.cluster().nodes(3).resource("web").param("web", "password", "hunter3").property("batch-limit", "47").design();
 
-        assertThat(text(ReportText.html(review(after).since(before, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(after).since(before, new Checker(RuleCatalogue.standard())))))
                 .contains("Changed settings", "batch-limit3147").doesNotContain("hunter");
     }
 
@@ -272,7 +272,8 @@ class ReportTextTest {
                 Importer.into(design, Importer.read(List.of(new NamedText("crm", "property stonith-enabled=false\n")), false)).design();
 
         assertThat(text(
-                ReportText.html(review(design).since(found, Optional.of(found), List.of("case.tgz"), new Checker(Rules.standard())))))
+                ReportText.html(review(design).since(found, Optional.of(found), List.of("case.tgz"), new Checker(RuleCatalogue
+                        .standard())))))
                 .contains("after the next steps", "Apply the changes.", "As found in case.tgz, the cluster has 1 error",
                         "network interfaces of node2 and node3 are unknown", "192.0.2.11198.51.100.11");
     }
@@ -283,7 +284,7 @@ class ReportTextTest {
         Host host = alone.topology().named(Host.class, "node1").orElseThrow();
         Design told = alone.withTopology(alone.topology().withElements(alone.topology().elements().with(host.withPorts(List.of()))));
         assertThat(text(
-                ReportText.html(review(told).since(told, Optional.of(alone), List.of("case.tgz"), new Checker(Rules.standard())))))
+                ReportText.html(review(told).since(told, Optional.of(alone), List.of("case.tgz"), new Checker(RuleCatalogue.standard())))))
                 .contains("after the next steps", "Reconfigure the hosts", "0 errors and 5 warnings. The design assumes",
                         message(alone, "NET-16"),
                         "assume that the quorum device is reachable. The predictions may be wrong");
@@ -299,7 +300,7 @@ class ReportTextTest {
         Design design = sosreport();
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText
-                .html(review(accepted).since(accepted, Optional.of(design), List.of("case.tgz"), new Checker(Rules.standard())))))
+                .html(review(accepted).since(accepted, Optional.of(design), List.of("case.tgz"), new Checker(RuleCatalogue.standard())))))
                 .contains("the cluster has 0 errors and 5 warnings. The design does not change the cluster.",
                         "The design has 0 errors, 4 warnings")
                 .doesNotContain("changes are applied", "Apply the changes");
@@ -328,7 +329,8 @@ class ReportTextTest {
                 """;
         Design old = imported(cluster.formatted("old"));
         assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(old, Optional.of(old), List.of("crm.txt"),
-                new Checker(Rules.standard()))))).contains("quorate diff crm.txt", "Pacemaker will restart web.", "Changes applied");
+                new Checker(RuleCatalogue.standard()))))).contains("quorate diff crm.txt", "Pacemaker will restart web.",
+                        "Changes applied");
     }
 
     @Test
@@ -350,7 +352,7 @@ class ReportTextTest {
         Design moved = found.withTopology(
                 found.topology()
                         .withElements(found.topology().elements().with(node.withAddresses(List.of("192.0.2.12", "198.51.100.99")))));
-        assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(moved).since(found, new Checker(RuleCatalogue.standard())))))
                 .contains("Add the address 198.51.100.99 to node2", "Maintenance mode keeps the resources running, unmonitored",
                         "you must stop the whole cluster",
                         "--allow-unsafe")
@@ -402,7 +404,8 @@ class ReportTextTest {
                 property no-quorum-policy=%s
                 """;
         assertThat(text(ReportText.html(review(imported(cluster.formatted("stop"))).since(imported(cluster.formatted("ignore")),
-                new Checker(Rules.standard()))))).contains("Some double failures have a new impact", "If host a + host b", "Error QUO-22");
+                new Checker(RuleCatalogue.standard()))))).contains("Some double failures have a new impact", "If host a + host b",
+                        "Error QUO-22");
     }
 
     @Test
@@ -420,7 +423,7 @@ class ReportTextTest {
     @Test
     void newTargetsOfAFenceDeviceAreCheckedByHand() throws UnusableFileException {
         assertThat(text(ReportText.html(review(imported(PAIR.formatted("b"))).since(imported(PAIR.formatted("c")),
-                new Checker(Rules.standard()))))).contains("changed targets of ilo-b", "Apply pending changes first");
+                new Checker(RuleCatalogue.standard()))))).contains("changed targets of ilo-b", "Apply pending changes first");
     }
 
     @Test
@@ -428,7 +431,8 @@ class ReportTextTest {
         String sticky = PAIR.formatted("b") + "rsc_defaults resource-stickiness=100\n";
         Review fresh = review(imported(sticky));
         String other = "a".equals(fresh.whatIf().running().placement().get("web")) ? "b" : "a";
-        Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"), new Checker(Rules.standard()));
+        Review changed = fresh.since(imported(sticky + "location cli-prefer-web web inf: " + other + "\n"), new Checker(RuleCatalogue
+                .standard()));
 
         assertThat(changed.whatIf().running().placement()).as("as in window and command").isEqualTo(fresh.whatIf().running().placement());
         assertThat(text(ReportText.html(changed))).contains("the cluster runs web on " + other + ". For that placement, the order is")
@@ -452,10 +456,11 @@ class ReportTextTest {
         Design changed = imported(cib.replace("<constraints/>",
                 "<constraints><rsc_location id='no' rsc='web' node='n2' score='-INFINITY'/></constraints>"));
         Optional<Observed> status = Status.of(Importer.status(List.of(new NamedText("cib.xml", cib))));
-        assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, Optional.of(found),
-                List.of("cib.xml"), new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(RuleCatalogue.standard())).since(found, Optional.of(
+                found),
+                List.of("cib.xml"), new Checker(RuleCatalogue.standard())))))
                 .contains("placed as in the CIB status, Pacemaker will move db; stop web.");
-        assertThat(text(ReportText.html(Review.of(found, "", status, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(Review.of(found, "", status, new Checker(RuleCatalogue.standard())))))
                 .containsPattern("Nodes and resources As found.* n1online[^.]*db").doesNotContain("According to its files");
     }
 
@@ -518,7 +523,7 @@ class ReportTextTest {
     void aChangeOfTheQuorumDeviceRestartsIt() throws IOException, UnusableFileException {
         Design found = sosreport();
         Design changed = withDevice(found, device -> device.withOptions(Map.of("votes", "1", "sync_timeout", "25000")));
-        assertThat(text(ReportText.html(review(changed).since(found, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(changed).since(found, new Checker(RuleCatalogue.standard())))))
                 .contains("pcs restarts corosync-qdevice on all nodes");
     }
 
@@ -538,7 +543,7 @@ class ReportTextTest {
         Design undelayed =
                 Importer.read(List.of(new NamedText("crm.txt", cluster.formatted("")), new NamedText("corosync.conf", corosync)), false)
                         .design();
-        assertThat(text(ReportText.html(review(after).since(before, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(after).since(before, new Checker(RuleCatalogue.standard())))))
                 .contains("resource fWithout this change: " + message(undelayed, "FEN-28").replaceFirst("\\.$", ""));
     }
 
@@ -587,7 +592,7 @@ class ReportTextTest {
         String suse = PAIR.formatted("b").replace("ocf:pacemaker:Dummy", "systemd:nfs-server")
                 + "property dc-version=2.1.5+20221208.a3f44794f-150500.6.5.8-2.1.5+20221208.a3f44794f\n";
         assertThat(text(ReportText.html(review(imported(suse + "property batch-limit=9\n")).since(imported(suse),
-                new Checker(Rules.standard())))))
+                new Checker(RuleCatalogue.standard())))))
                 .contains("systemctl stop nfs-server", "The script needs pcs on the node", "by Pacemaker 2.1.5.");
     }
 
@@ -598,7 +603,7 @@ class ReportTextTest {
         Design after = cluster.sbd("/dev/disk/by-id/a", "/dev/disk/by-id/b", "/dev/disk/by-id/c").design();
 
         assertThat(
-                Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).script().leftOut().toString())
+                Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).script().leftOut().toString())
                 .contains("sbd device setup device=/dev/disk/by-id/b", "setup device=/dev/disk/by-id/c")
                 .doesNotContain("setup device=/dev/disk/by-id/a");
         assertThat(text(report(template("two-node-qdevice")))).contains("fallback fence device (fence-pdu-a1");
@@ -640,7 +645,7 @@ class ReportTextTest {
         assertThat(text(report(Importer.read(List.of(new NamedText("crm", cluster.formatted("node1 node2", "false")), corosync), false)
                 .design()))).contains("unmanaged resources manually: batch").doesNotContain("No resource-stickiness");
         assertThat(text(report(found))).contains("They may be running anyway").doesNotContain("cannot run on any node");
-        assertThat(text(ReportText.html(review(mended).since(found, new Checker(Rules.standard())))))
+        assertThat(text(ReportText.html(review(mended).since(found, new Checker(RuleCatalogue.standard())))))
                 .contains("the cluster does not manage batch", "Corosync has a single link");
     }
 

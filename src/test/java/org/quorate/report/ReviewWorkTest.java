@@ -11,7 +11,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.work.CountedWork;
@@ -19,7 +19,7 @@ import org.quorate.simulate.work.CountedWork;
 /// A review uses known results, unless they would change its text.
 class ReviewWorkTest {
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     @Test
     void theFixesAreTriedOnce() {

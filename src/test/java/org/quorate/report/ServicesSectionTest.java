@@ -12,7 +12,7 @@ import org.quorate.export.svg.LanePages;
 import org.quorate.layout.services.ServiceDesigns;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ServicesSectionTest {
 
@@ -37,7 +37,8 @@ class ServicesSectionTest {
     void theReportListsTheMembersOfAFold() {
         Design design = Designs.cluster().nodes(2).fenceEach().resource("web1").resource("web2").resource("shop").design();
         StringBuilder html = new StringBuilder();
-        ServicesSection.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).forEach(part -> part.write(html));
+        ServicesSection.of(Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard()))).forEach(part -> part.write(
+                html));
 
         assertThat(html).contains("<svg class=\"lane\"", "web1, web2, shop");
     }

@@ -31,7 +31,7 @@ import org.quorate.model.Design;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Templates;
 
 /// Page 1 tells what is promised and what must be decided, and the other pages agree with it.
@@ -49,7 +49,7 @@ class SignOffTest {
     }
 
     private static Review review(Design design) {
-        return Review.of(design, "", Optional.empty(), new Checker(Rules.standard(), Map.of(), () -> LocalDate.of(2030, 1, 1)));
+        return Review.of(design, "", Optional.empty(), new Checker(RuleCatalogue.standard(), Map.of(), () -> LocalDate.of(2030, 1, 1)));
     }
 
     private static Review review(String yaml) throws UnusableFileException {

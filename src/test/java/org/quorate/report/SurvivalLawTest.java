@@ -33,7 +33,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.RandomMachineRoom;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalFailure;
@@ -47,7 +47,7 @@ class SurvivalLawTest {
     private static final int FEW = 12;
     private static final int MANY = 120;
     private static final Path GUEST_RACK = Path.of("src/test/resources/cases/meeting/guest-rack.yaml");
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     @Test
     void holdsForRandomDesigns() throws Exception {

@@ -24,6 +24,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -32,7 +33,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 class AcceptedFindingsLawTest {
 
     private static final List<ServiceGoal> GOALS = List.of(new ServiceGoal(List.of(), FailureKind.SINGLE, Optional.empty()));
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     static IntStream manySeeds() {
         return IntStream.range(3, 3 + ProofSize.CURRENT.of(37));

@@ -22,6 +22,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Designs for which a rule must say what the simulation shows.
 class AgreementCasesTest {
@@ -35,7 +36,7 @@ class AgreementCasesTest {
     }
 
     private static List<Finding> findings(String rule, Design design) {
-        return new Checker(Rules.standard()).check(design, Facts.of(design.topology()), rule::equals).findings();
+        return new Checker(RuleCatalogue.standard()).check(design, Facts.of(design.topology()), rule::equals).findings();
     }
 
     @Test

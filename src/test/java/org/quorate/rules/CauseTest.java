@@ -15,10 +15,11 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CauseTest {
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     private List<Cause> causes(Design design) {
         return Cause.of(checker, design, checker.check(design));
@@ -36,7 +37,7 @@ class CauseTest {
     /// Two rules that look at the nodes: one has a remedy, which takes a node away; the other counts the nodes.
     @Test
     void aFindingThatIsOnlyWordedAnewIsNoConsequence() {
-        Rules rules = Rules.standard().with(List.of(
+        Rules rules = RuleCatalogue.standard().with(List.of(
                 rule("ABC-01", facts -> facts.topology().all(ClusterNode.class).filter(node -> node.name().equals("old"))
                         .map(node -> Problem.of("A node is old.", node.id()).fix(Remedy.remove(node)))),
                 rule("ABC-02", facts -> Stream.of(Problem.of("There are " + facts.topology().all(ClusterNode.class).count() + " nodes."))),
@@ -51,7 +52,7 @@ class CauseTest {
 
     @Test
     void twoFindingsThatReadAlikeAreTwo() {
-        Rules rules = Rules.standard().with(List.of(rule("ABC-01", _ -> Stream.of(Problem.of("Twice."), Problem.of("Twice.")))));
+        Rules rules = RuleCatalogue.standard().with(List.of(rule("ABC-01", _ -> Stream.of(Problem.of("Twice."), Problem.of("Twice.")))));
         Checker twice = new Checker(rules, Map.of(), LocalDate::now);
         Design design = Designs.cluster().nodes(3).design();
 

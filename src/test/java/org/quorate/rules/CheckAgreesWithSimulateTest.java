@@ -22,6 +22,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.headroom.CapacityShortage;
@@ -41,7 +42,7 @@ class CheckAgreesWithSimulateTest {
 
     private static final int DESIGNS = Integer.getInteger("quorate.designs", 200);
     private static final int LEAST_PER_ANSWER = 5;
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
 
     private final List<String> differences = new ArrayList<>();
     private final Map<String, List<Boolean>> answers = new TreeMap<>();

@@ -4,13 +4,14 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 
 /// Checks a design with the standard rules.
 final class Checked {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private Checked() {
     }

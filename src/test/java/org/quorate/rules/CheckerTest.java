@@ -14,11 +14,12 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CheckerTest {
 
     private static final Designs WRONG = Designs.cluster().nodes(3).quorum("two_node", "1");
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     @Test
     void inParallelItFindsTheSameInTheSameOrder() {
@@ -71,7 +72,7 @@ class CheckerTest {
     @Test
     void aWaiverHoldsUntilItsDay() {
         Settings.Waiver waiver = new Settings.Waiver("QUO-04", Optional.empty(), "A third node comes.", "A. Miller",
-                Optional.of(LocalDate.of(2030, 3, 1)));
+                Optional.of(LocalDate.of(2030, 3, 1)), Optional.empty());
         Design design = with(new Settings(List.of(waiver), Map.of())).design();
 
         assertThat(on(LocalDate.of(2030, 2, 28)).check(design).muted()).extracting(CheckResult.Muted::waiver).containsExactly(Optional.of(waiver));
@@ -82,7 +83,7 @@ class CheckerTest {
 
     @Test
     void theDesignCountsBeforeTheProfile() {
-        Checker strict = new Checker(Rules.standard(), Map.of("QUO-04", "off", "FEN-02", "off"), LocalDate::now);
+        Checker strict = new Checker(RuleCatalogue.standard(), Map.of("QUO-04", "off", "FEN-02", "off"), LocalDate::now);
         CheckResult result = strict.check(with(new Settings(List.of(), Map.of("QUO-04", "info"))).design());
 
         assertThat(result.findings()).filteredOn(finding -> finding.rule().equals("QUO-04")).extracting(Finding::severity).containsExactly(Severity.INFO);
@@ -92,7 +93,7 @@ class CheckerTest {
     }
 
     private static Checker on(LocalDate day) {
-        return new Checker(Rules.standard(), Map.of(), () -> day);
+        return new Checker(RuleCatalogue.standard(), Map.of(), () -> day);
     }
 
     @Test
@@ -103,7 +104,7 @@ class CheckerTest {
     @Test
     void ofOneSeverityTheWorstHarmComesFirst() {
         assertThat(checker.check(WRONG.design()).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
-                .extracting(finding -> Rules.standard().page(finding.rule()).flatMap(RulePage::harm).orElseThrow()).isSorted()
+                .extracting(finding -> RuleCatalogue.standard().page(finding.rule()).flatMap(RulePage::harm).orElseThrow()).isSorted()
                 .contains(Harm.DATA_DAMAGED, Harm.RECOVERY_HANGS);
     }
 

@@ -23,6 +23,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Changes;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -31,7 +32,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// A finding that says where a resource can run, moves, stays or does not fit is confirmed by simulating it.
 final class ConfirmationLaw {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
     /// Limits the time for a large design.
     private static final int FINDINGS_PER_RULE = 4;
 

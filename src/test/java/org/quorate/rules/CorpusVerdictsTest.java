@@ -26,6 +26,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.schedule.Assignment;
@@ -45,7 +46,7 @@ class CorpusVerdictsTest {
     /// crm_simulate runs no agents, and so starts what they refuse
     private static final Set<Reason> BY_AGENTS = EnumSet.of(Reason.REFUSED, Reason.UNNOTIFIED, Reason.UNNAMED, Reason.MISCONFIGURED);
 
-    private final Rules rules = Rules.standard();
+    private final Rules rules = RuleCatalogue.standard();
     private final Map<String, Integer> counts = new TreeMap<>();
     private final List<String> differences = new ArrayList<>();
 

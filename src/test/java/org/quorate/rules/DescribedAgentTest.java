@@ -9,6 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks that one line of description is all that the rules need to know of an agent.
 class DescribedAgentTest {
@@ -31,7 +32,7 @@ class DescribedAgentTest {
     /// Rules that compare a resource with its agent's metadata are left out: the description has none.
     private static List<String> found(String agent, Map<String, String> own) {
         Design design = mistakes(agent);
-        return new Checker(Rules.standard()).check(design.withTopology(design.topology().withOwnAgents(own))).findings().stream()
+        return new Checker(RuleCatalogue.standard()).check(design.withTopology(design.topology().withOwnAgents(own))).findings().stream()
                 .filter(finding -> !Set.of("RES-20", "RES-21", "RES-23", "RES-24").contains(finding.rule()))
                 .map(finding -> finding.rule() + finding.subjects()).toList();
     }

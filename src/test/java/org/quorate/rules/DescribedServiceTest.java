@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.RequiredResources;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks the general rules on a lock manager that only a profile describes.
 class DescribedServiceTest {
@@ -24,7 +25,7 @@ class DescribedServiceTest {
     }
 
     private static List<String> rules(Designs designs) {
-        return new Checker(Rules.standard()).check(described(designs)).findings().stream().map(Finding::rule).toList();
+        return new Checker(RuleCatalogue.standard()).check(described(designs)).findings().stream().map(Finding::rule).toList();
     }
 
     @Test

@@ -17,11 +17,12 @@ import org.quorate.cli.Answer;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.cli.JsonAnswers;
 import org.quorate.cli.SimulateAnswer;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import tools.jackson.databind.JsonNode;
 
 class DoubtsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final String ONE_KEY = """
             pcs cluster setup shop n1 n2 n3
             pcs stonith create paths fence_mpath devices=/dev/mapper/a key=1 pcmk_host_list=n1,n2,n3 meta provides=unfencing

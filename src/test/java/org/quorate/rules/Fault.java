@@ -130,7 +130,7 @@ record Fault(String name, Design design) {
                     () -> Edit.put("Start %s after %s".formatted(two.name(), one.name()), new OrderConstraint(ElementId.of("late"), "late",
                             one.name(), Optional.empty(), two.name(), Optional.empty(), Optional.empty(), Optional.empty(), Foreign.NONE)),
                     () -> Edit.put("Clone " + one.name(), new Clone(ElementId.of("copies"), "copies", Optional.empty(), one.name(),
-                            List.of(), List.of(), false, Foreign.NONE)),
+                            List.of(), List.of(), false, List.of(), Foreign.NONE)),
                     () -> Edit.put("Group %s and %s".formatted(one.name(), two.name()), new Group(ElementId.of("both"), "both",
                             Optional.empty(), List.of(one.name(), two.name()), List.of(), List.of(), Foreign.NONE)),
                     () -> design.topology().all(Constraint.class).findAny().map(_ -> Remedy.remove(any(Constraint.class)))

@@ -7,12 +7,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Where nobody is fenced, no finding says that somebody is.
 @Tag("wording")
 class FencingSwitchedOffTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Stream<String> sentences(long seed) {
         Design design = Remedy.setProperty("stonith-enabled", "false").apply(Fault.any(seed).design());

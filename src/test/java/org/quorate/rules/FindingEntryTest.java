@@ -13,10 +13,11 @@ import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Score;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class FindingEntryTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     /// No fix is tried, as in a large design.
     private static List<FindingEntry> entries(Design design, String rules) {

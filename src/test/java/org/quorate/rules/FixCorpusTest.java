@@ -28,6 +28,7 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Status;
 
 /// Applies all automatic fixes to each CIB of Pacemaker's scheduler tests below a folder (`-Dquorate.corpus=FOLDER`). crm_simulate
@@ -56,7 +57,7 @@ class FixCorpusTest {
     private static final Pattern CONFIGURATION = Pattern.compile("(?s)<configuration>.*</configuration>");
     private static final Pattern SCHEMA = Pattern.compile("validate-with=\"[^\"]*\"");
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
     private final Map<String, Integer> counts = new TreeMap<>();
     private final Map<String, String> stops = new TreeMap<>();
     private final Map<String, List<String>> violations = new TreeMap<>();

@@ -15,13 +15,14 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price.Kind;
 
 /// What is applied unasked, and what is not.
 class FixerTest {
 
-    private final Fixer fixer = new Fixer(new Checker(Rules.standard()));
+    private final Fixer fixer = new Fixer(new Checker(RuleCatalogue.standard()));
 
     @Test
     void whatMayBeMeantIsLeft() {
@@ -87,7 +88,7 @@ class FixerTest {
                 .param("ipmi", "pcmk_host_list", "node1 node02").design();
         List<String> only = List.of("FEN-09");
 
-        Fixer.Fixed asked = fixer.fix(DesignCheck.of(new Checker(Rules.standard()), design), only,
+        Fixer.Fixed asked = fixer.fix(DesignCheck.of(new Checker(RuleCatalogue.standard()), design), only,
                 (finding, _) -> Optional.of(finding.fixes().getFirst()));
         assertThat(asked.applied().getFirst().fix().choice()).isFalse();
         assertThat(asked.applied().getFirst().shown()).extracting(Finding::rule).contains("FEN-10");
@@ -99,7 +100,7 @@ class FixerTest {
 
     @Test
     void theGoalsOfOneResultAreComparedOnce() throws UnusableFileException {
-        CheckedDesign checked = DesignCheck.of(new Checker(Rules.standard()), imported("""
+        CheckedDesign checked = DesignCheck.of(new Checker(RuleCatalogue.standard()), imported("""
                 <nodes><node id="1" uname="alder"/></nodes>
                 <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>"""));
         List<String> calls = new ArrayList<>();

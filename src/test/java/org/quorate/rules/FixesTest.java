@@ -16,11 +16,12 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Elements;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// On configurations as they come: every fix that is offered removes the finding that offers it.
 class FixesTest {
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     static Stream<Path> configurations() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/cib-examples"))) {

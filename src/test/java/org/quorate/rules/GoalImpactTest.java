@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -22,7 +23,7 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 
 class GoalImpactTest {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
     private static final Checker CHECKER = new Checker(RULES);
     private static final String GROUP = "    - {group: stock, members: [stock-fs, stock-app]}\n";
     private static final String LOCATION = "resource: stock, node: \"fern{n}\", score: 0, discovery: exclusive}\n";
@@ -69,7 +70,7 @@ class GoalImpactTest {
                 .filter(rule -> GoalDoubts.counts(rule, rule.page().severity(), RULES, empty)).map(Rule::id).toList();
 
         assertThat(deciding).isNotEmpty().allSatisfy(
-                id -> assertThat(Rules.declaration(id).orElseThrow().goalImpact).as("goalImpact of %s", id).isPresent());
+                id -> assertThat(RULES.declaration(id).goalImpact).as("goalImpact of %s", id).isPresent());
     }
 
     @Test

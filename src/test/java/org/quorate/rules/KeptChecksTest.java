@@ -15,6 +15,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The findings are kept with the facts, but only for checks that would find the same.
 class KeptChecksTest {
@@ -26,7 +27,7 @@ class KeptChecksTest {
     private final Facts facts = Facts.of(design.topology());
 
     private static Checker checker(Map<String, String> severities, LocalDate today) {
-        return new Checker(Rules.standard(), severities, () -> today);
+        return new Checker(RuleCatalogue.standard(), severities, () -> today);
     }
 
     private static Optional<Finding> among(List<Finding> findings) {

@@ -6,6 +6,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ManagementNodeTest {
 
@@ -30,6 +31,6 @@ class ManagementNodeTest {
 
     @Test
     void aMemberThatCanRunServicesNeedsFencing() {
-        assertThat(Rules.standard().check("FEN-03").orElseThrow().check(managed().resource("web").facts())).hasSize(1);
+        assertThat(RuleCatalogue.standard().check("FEN-03").orElseThrow().check(managed().resource("web").facts())).hasSize(1);
     }
 }

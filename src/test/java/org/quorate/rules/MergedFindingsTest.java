@@ -17,11 +17,12 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks merged findings with a design in which release 697840f accepted each of their parts.
 class MergedFindingsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final String MORE = """
                 - {location: fifth-guest, resource: web-clone, node: guest5, score: INFINITY}
                 - {order: third-dependent, first: core, then: portal}

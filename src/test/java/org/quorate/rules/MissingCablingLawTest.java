@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Removing cabling from a sound design causes no warning, except that a node lacks the port that its peers have for a floating address.
 class MissingCablingLawTest {
@@ -27,7 +28,7 @@ class MissingCablingLawTest {
     private static final List<String> LISTS =
             List.of(", uplinks: \\[[^]]*]", "(?<=place: .), networks: \\[[^]]*]", "  siteLinks:\n(    .*\n)+");
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

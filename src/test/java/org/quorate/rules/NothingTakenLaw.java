@@ -11,6 +11,7 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 import org.quorate.rules.SimulatedOutages.Outage;
 import org.quorate.rules.SimulatedOutages.Result;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Requires that fixes make no node's loss or standby worse, and let no resource run where it could not, unless their rule is exempt.
 /// crm_simulate is the only judge.
@@ -47,7 +48,7 @@ final class NothingTakenLaw {
 
     /// Halves a series of fixes until each difference has its cause.
     private List<String> violations(int from, int to) {
-        if (fixes.subList(from, to).stream().map(Correction::finding).allMatch(FixExemption::covers)) {
+        if (fixes.subList(from, to).stream().map(Correction::finding).allMatch(RuleCatalogue.standard()::exemptsFixes)) {
             return List.of();
         }
         List<String> differences = differences(clusters.get(from).get(), clusters.get(to).get());

@@ -10,6 +10,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class PageSectionTest {
 
@@ -25,7 +26,7 @@ class PageSectionTest {
 
             General.
 
-            - "uses", "needs": By words.
+            - **Clone:** Of a clone. <!-- case: clone -->\n\
 
             ## Fix
 
@@ -49,7 +50,7 @@ class PageSectionTest {
     private final RulePage page = RulePage.parse(PAGE);
 
     private static Finding finding(Problem problem) {
-        return problem.finding(Rules.standard().checks().getFirst(), Severity.WARNING);
+        return problem.finding(RuleCatalogue.standard().checks().getFirst(), Severity.WARNING);
     }
 
     @Test
@@ -59,9 +60,9 @@ class PageSectionTest {
     }
 
     @Test
-    void quotedWordsSelectOnlyForFindingsWithoutACase() {
-        assertThat(page.why(finding(Problem.of("a needs b")))).isEqualTo("By words.");
-        assertThat(page.why(finding(Problem.of("a needs b").withCase("group")))).isEqualTo("General.");
+    void withoutAnItemTheTextOutsideTheListApplies() {
+        assertThat(page.why(finding(Problem.of("clone")))).isEqualTo("General.");
+        assertThat(page.why(finding(Problem.of("clone").withCase("group")))).isEqualTo("General.");
     }
 
     @Test
@@ -76,7 +77,7 @@ class PageSectionTest {
     }
 
     private static String fixFor(String name) throws IOException, UnusableFileException {
-        Rules rules = Rules.standard();
+        Rules rules = RuleCatalogue.standard();
         String text = Files.readString(Path.of("src/test/resources/rules", name + ".yaml"));
         Finding found = new Checker(rules).check(DesignText.parse(name, text).design()).findings().stream()
                 .filter(finding -> finding.rule().equals("RES-47")).findFirst().orElseThrow();

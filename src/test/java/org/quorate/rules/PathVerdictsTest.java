@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.Outcome;
@@ -45,7 +46,7 @@ class PathVerdictsTest {
     void theCauseIsThePortOfTheHost() {
         Design design = design("plain-vm-one-cable");
         Facts facts = Facts.of(design.topology());
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         CheckResult result = DesignCheck.of(checker, design, facts).assess(GoalScope.REQUIRED).result();
 
         assertThat(result.findings()).filteredOn(each -> each.rule().equals("GOAL-01")).flatMap(each -> each.caseId().stream().toList())

@@ -10,6 +10,7 @@ import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.Sweep;
@@ -22,7 +23,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 /// is tested, and so of all rules.
 final class PredictionLaw {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
 
     private PredictionLaw() {
     }
@@ -36,8 +37,8 @@ final class PredictionLaw {
     }
 
     private static boolean isShown(Facts facts, Finding error) {
-        if (!GoalImpact.of(error).isDoubt()) {
-            return GoalImpact.of(error) != GoalImpact.KNOWN_FAULT || !KnownFaults.of(facts).isEmpty();
+        if (!RULES.goalImpact(error).isDoubt()) {
+            return RULES.goalImpact(error) != GoalImpact.KNOWN_FAULT || !KnownFaults.of(facts).isEmpty();
         }
         WhatIf whatIf = WhatIf.of(facts);
         // a single node has nobody to be fenced by, or to be parted from

@@ -9,6 +9,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A remedy changes only the lines of its objects, however the design was written.
 class RemediedTextLawTest {
@@ -21,7 +22,7 @@ class RemediedTextLawTest {
     @MethodSource("seeds")
     void eachRemedyIsSavedInPlace(long seed) throws UnusableFileException {
         DesignText.Parsed text = TextLaw.byHand(DesignText.print(Fault.any(seed * 7919).design(), Comments.NONE), seed);
-        for (Finding finding : new Checker(Rules.standard()).check(text.design()).findings()) {
+        for (Finding finding : new Checker(RuleCatalogue.standard()).check(text.design()).findings()) {
             for (Fix fix : finding.fixes()) {
                 TextLaw.saved(text, fix.edit().apply(text.design()), fix.label());
             }

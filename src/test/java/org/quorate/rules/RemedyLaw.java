@@ -24,6 +24,7 @@ import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
@@ -40,7 +41,7 @@ import org.quorate.simulate.whatif.placement.Engine;
 /// node loses a way to be fenced, no single failure does more harm, and what ran still runs.
 final class RemedyLaw {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static final String HOW = "DOM-02|DOM-10|FEN-2[3-8]|FEN-51";
 

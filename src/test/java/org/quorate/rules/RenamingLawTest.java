@@ -27,11 +27,12 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Checks that renaming every object changes no finding's rule, case, option, fix or line.
 class RenamingLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final Pattern NEUTRAL = Pattern.compile("zq(\\d+)qz");
     /// words of messages, rule pages and configuration files
     private static final List<String> WORDS = List.of("warehouses", "symmetrical", "token", "stonith-enabled", "maintenance", "timeout",

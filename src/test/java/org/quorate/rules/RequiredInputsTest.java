@@ -12,10 +12,11 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Design;
 import org.quorate.model.Elements;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class RequiredInputsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     /// The same cluster from files that name none of its cluster nodes.
     static Design withoutNodes(Design design) {

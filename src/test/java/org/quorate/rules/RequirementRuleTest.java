@@ -20,11 +20,12 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Rules treat a goal like the intention that requires the same.
 class RequirementRuleTest {
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
 
     private static Designs web(int hosts) {
         return Designs.cluster().hosts(hosts).fenceEach().resource("web");

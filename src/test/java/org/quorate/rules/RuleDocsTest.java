@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The index of the rules in the docs names every rule. `-Dgolden.update=true` writes it anew.
 class RuleDocsTest {
@@ -35,7 +36,7 @@ class RuleDocsTest {
 
     @Test
     void theIndexIsUpToDate() throws IOException {
-        Rules rules = Rules.standard();
+        Rules rules = RuleCatalogue.standard();
         String index = index(rules);
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(INDEX, index);
@@ -54,7 +55,7 @@ class RuleDocsTest {
         text.append(EXEMPT_HEAD);
         for (FixExemption exemption : FixExemption.values()) {
             List<String> ids = rules.ids().stream()
-                    .filter(id -> Rules.declaration(id).flatMap(declared -> declared.fixExemption).equals(Optional.of(exemption)))
+                    .filter(id -> RuleCatalogue.standard().declaration(id).fixExemption.equals(Optional.of(exemption)))
                     .sorted().toList();
             text.append("| %s | %s |\n".formatted(purpose(exemption), String.join(", ", ids)));
         }

@@ -15,6 +15,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.Requirements;
 
 /// What one rule says of one design, with the assertions that the tests of rules share:
@@ -52,7 +53,8 @@ public final class RuleVerdict {
 
     /// For a standard rule, by its id.
     public static RuleVerdict of(String id, Design design) {
-        return new RuleVerdict(Rules.standard().checks().stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow(), design);
+        return new RuleVerdict(RuleCatalogue.standard().checks().stream().filter(rule -> rule.id().equals(id)).findFirst().orElseThrow(),
+                design);
     }
 
     /// A rule that judges although no node is known finds only what it finds with them, where it may say more of it.
@@ -62,7 +64,7 @@ public final class RuleVerdict {
             return;
         }
         Design without = RequiredInputsTest.withoutNodes(design);
-        if (rule.inputs().lacking(rule.id(),  Facts.of(without.topology())).isEmpty()) {
+        if (rule.declaration().inputs.lacking(rule.id(),  Facts.of(without.topology())).isEmpty()) {
             assertThat(problems(without)).as("%s without nodes", rule.id()).allMatch(less -> problems.stream()
                     .anyMatch(more -> more.subjects().containsAll(less.subjects()) && more.target().equals(less.target())
                             && more.caseId().equals(less.caseId())));

@@ -17,12 +17,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.rules.goals.CauseCase;
 
 /// Nothing is forgotten when a rule is written: catalogue, page, test.
 class RulesTest {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
 
     static Stream<String> ids() {
         return RULES.ids().stream();
@@ -83,9 +84,9 @@ class RulesTest {
 
     @ParameterizedTest
     @MethodSource("checks")
-    void declaredCasesExist(BuiltInRule rule) throws IOException {
+    void declaredCasesExist(Rule rule) throws IOException {
         String source = sourceWithoutDeclaration(rule.getClass());
-        assertThat(rule.declared.caseImpacts.keySet()).allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
+        assertThat(rule.declaration().caseImpacts.keySet()).allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
     }
 
     private static String sourceWithoutDeclaration(Class<?> type) throws IOException {

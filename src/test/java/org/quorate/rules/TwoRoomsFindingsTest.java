@@ -20,6 +20,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.goal.search.StepGoalsTest;
@@ -37,7 +38,7 @@ import org.quorate.template.Templates;
 /// Checks findings, fixes and predictions with the designs that a new user drew for two server rooms.
 class TwoRoomsFindingsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Design saved(String name) throws IOException {
         return RemedyLawTest.read(Path.of("src/test/resources/cases/window", name + ".yaml")).orElseThrow();
@@ -171,7 +172,8 @@ class TwoRoomsFindingsTest {
     void anAcceptanceOfOneNodeLeavesTheOthersOpen() throws IOException {
         Design design = read("r-with-map");
         Design accepted =
-                Waiving.of(List.of(new Settings.Waiver("FEN-24", Optional.of(new ElementId("node1")), "Known.", "", Optional.empty())))
+                Waiving.of(List.of(new Settings.Waiver("FEN-24", Optional.of(new ElementId("node1")), "Known.", "", Optional.empty(),
+                        Optional.empty())))
                         .apply(design);
         assertThat(findings(accepted, "FEN-24")).singleElement().satisfies(finding -> assertThat(finding.subjects()).hasSize(3));
     }

@@ -12,6 +12,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 
@@ -86,8 +87,9 @@ class UncoveredFailuresTest {
     }
 
     private static List<GoalCell> cellsWith(Finding doubt, Design design) {
-        DesignCheck check = DesignCheck.of(new Checker(Rules.standard()), design);
+        DesignCheck check = DesignCheck.of(new Checker(RuleCatalogue.standard()), design);
         List<GoalDoubts.Known> known = GoalDoubts.Known.in(new CheckResult(List.of(doubt), List.of(), List.of()));
-        return new GoalDoubts(check.facts(), known, List.of()).apply(check.goals(), check.verdicts().search(), _ -> check.goals()).cells();
+        return new GoalDoubts(check.facts(), RuleCatalogue.standard(), known, List.of())
+                .apply(check.goals(), check.verdicts().search(), _ -> check.goals()).cells();
     }
 }

@@ -16,7 +16,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.Placement;
 
 class TemplatesTest {
@@ -30,7 +30,7 @@ class TemplatesTest {
     void everyShapeIsFreeOfErrorsAndWarnings(Template template) {
         Design design = template.create(Map.of());
 
-        assertThat(new Checker(Rules.standard()).check(design).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings())
                 .filteredOn(finding -> finding.severity() != Severity.INFO).isEmpty();
     }
 
@@ -39,7 +39,8 @@ class TemplatesTest {
     void theSmallestAndLargestOfAShapeAreFreeOfErrors(Template template) {
         for (Parameter parameter : template.parameters()) {
             Design least = template.create(Map.of(parameter.name(), parameter.least()));
-            assertThat(new Checker(Rules.standard()).check(least).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR).isEmpty();
+            assertThat(new Checker(RuleCatalogue.standard()).check(least).findings())
+                    .filteredOn(finding -> finding.severity() == Severity.ERROR).isEmpty();
         }
     }
 

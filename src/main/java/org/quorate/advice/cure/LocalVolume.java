@@ -67,7 +67,8 @@ record LocalVolume(SharedStorage disk, Optional<Lun> lun, Element owner, Optiona
         return Changes.element(design, target.id(), SharedStorage.class, own -> {
             List<String> taken = own.luns().stream().map(Lun::name).toList();
             Lun volume = new Lun(Identifiers.unique(name(), 2, each -> !taken.contains(each)),
-                    keepsPath ? lun.flatMap(Lun::device) : Optional.of(device), lun.flatMap(Lun::size), List.of(), mirrors);
+                    keepsPath ? lun.flatMap(Lun::device) : Optional.of(device), lun.flatMap(Lun::size), List.of(), mirrors, Optional
+                            .empty());
             return own.withLuns(Stream.concat(own.luns().stream(), Stream.of(volume)).toList());
         });
     }

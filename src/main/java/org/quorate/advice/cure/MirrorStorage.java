@@ -78,7 +78,7 @@ final class MirrorStorage implements Cure {
         List<Assumed> assumed = new ArrayList<>();
         if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
             // VMs can use an array that lists no volume for them.
-            luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of()));
+            luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty()));
             assumed.add(new Assumed("volume of " + array.name(), luns.getLast().name()));
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun

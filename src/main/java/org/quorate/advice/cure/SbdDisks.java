@@ -113,7 +113,7 @@ final class SbdDisks {
         }
         String name = Identifiers.unique("sbd", 2, free -> array.luns().stream().noneMatch(lun -> lun.name().equals(free)));
         String path = "/dev/disk/by-id/%s-%s".formatted(array.id().value(), name);
-        Lun disk = new Lun(name, Optional.of(path), Optional.empty(), List.of());
+        Lun disk = new Lun(name, Optional.of(path), Optional.empty(), List.of(), List.of(), Optional.empty());
         edits.apply(Edit.of("", design -> Changes.element(design, array.id(), SharedStorage.class,
                 each -> each.withLuns(Stream.concat(each.luns().stream(), Stream.of(disk)).toList())))
                 .assuming(List.of(new Assumed(Assumed.SBD_DISK, path))));

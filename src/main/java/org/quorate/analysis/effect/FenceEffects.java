@@ -13,6 +13,7 @@ import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
@@ -132,10 +133,9 @@ public final class FenceEffects {
         return poweredOff.id().equals(machine.id()) || poweredOff.name().equalsIgnoreCase(machine.name());
     }
 
-    /// Returns why a guest node keeps running when Pacemaker stops its VM, or fences the host of that VM.
+    /// Returns the effect of stopping a guest node's VM, if the node keeps running.
     public Optional<Misses> missOfGuest(Node guest) {
-        return machines.otherThanStated(guest).map(other -> new Misses(Cause.OTHER_MACHINE,
-                "the address of guest node %s belongs to another VM, %s".formatted(guest.name(), other.name())));
+        return FencingMatrix.missOfGuest(facts, guest).map(reason -> new Misses(reason.cause(), reason.text()));
     }
 
     /// Returns the primitives and bundles that write to something that storage fencing is known not to cut off.

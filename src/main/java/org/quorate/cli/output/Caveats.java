@@ -11,7 +11,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.Services;
@@ -34,13 +34,14 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
     /// @param doubts from [#seek]
     public static Caveats of(Optional<Beginning> start, CompletableFuture<List<Finding>> doubts, WhatIf whatIf, List<Outcome> outcomes) {
         Optional<String> refusal = whatIf.refusal();
-        List<Finding> relevant = refusal.isPresent() ? List.of() : Doubts.about(outcomes, doubts.join(), whatIf.facts());
+        List<Finding> relevant = refusal.isPresent() ? List.of() : Doubts.about(outcomes, doubts.join(), RuleCatalogue.standard(), whatIf
+                .facts());
         return new Caveats(refusal, relevant, whatIf.gaps(outcomes), start, Services.of(whatIf.facts()).unmanaged());
     }
 
     /// Looks for the doubts while the prediction is made, by the rules that `check` would go by.
     public static CompletableFuture<List<Finding>> seek(Checker checker, Design design, Facts facts) {
-        return CompletableFuture.supplyAsync(() -> Doubts.of(checker, Rules.standard(), design, facts));
+        return CompletableFuture.supplyAsync(() -> Doubts.of(checker, RuleCatalogue.standard(), design, facts));
     }
 
     /// Prints what was found, if the prediction begins with it, and the verdict if the cluster does not start.

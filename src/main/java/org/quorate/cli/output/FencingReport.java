@@ -13,7 +13,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
 import org.quorate.simulate.sweep.Fenceability;
-import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Identifiers;
@@ -27,12 +26,10 @@ final class FencingReport {
 
     private static final int NAMED = 6;
 
-    private final Facts facts;
     private final Fenceability fencing;
     private final FencingMatrix matrix;
 
     FencingReport(Facts facts) {
-        this.facts = facts;
         fencing = Fenceability.of(facts);
         matrix = fencing.matrix();
     }
@@ -108,16 +105,12 @@ final class FencingReport {
     void printTable(TextOutput out) {
         TextTable table = new TextTable("NODE", "LEVEL", "FENCE DEVICES", "RESULT");
         matrix.byDevice().forEach(row -> rows(row, table));
-        matrix.withHost().collect(Collectors.groupingBy(row -> verdictOf(row).text(), LinkedHashMap::new,
+        matrix.withHost().collect(Collectors.groupingBy(row -> row.verdict().text(), LinkedHashMap::new,
                 Collectors.mapping(row -> row.node().name(), Collectors.toList())))
                 .forEach((verdict, names) -> table.row(Ranges.of(names), "-", "recovery of the VM", verdict));
         out.paragraph();
         table.print(out);
         matrix.openOrder().ifPresent(out::line);
-    }
-
-    private Verdict verdictOf(FencingMatrix.Row row) {
-        return NodeFenceability.of(facts, row.node()).verdict();
     }
 
     private static void rows(FencingMatrix.ByDevice row, TextTable table) {
@@ -139,7 +132,7 @@ final class FencingReport {
             json.writeStartObject();
             json.writeStringProperty("node", row.node().name());
             json.writeStringProperty("kind", row.node().kind().term());
-            verdict(json, verdictOf(row));
+            verdict(json, row.verdict());
             switch (row) {
                 case FencingMatrix.ByDevice byDevice -> ways(json, byDevice.ways());
                 case FencingMatrix.WithHost withHost -> {

@@ -213,7 +213,7 @@ public final class Numbering {
     /// Returns an address for each host of a node whose BMC has none, or that has no BMC yet. An imported cluster gets none.
     public static Map<ElementId, String> proposedForBmcs(Design design, Facts facts) {
         BmcAddresses known = new BmcAddresses(facts);
-        ManagementController unknown = new ManagementController(Optional.empty(), Optional.empty(), Optional.empty());
+        ManagementController unknown = ManagementController.UNKNOWN;
         List<Host> lacking = design.topology().all(Host.class).filter(host -> known.of(host).isEmpty())
                 .map(host -> host.withController(Optional.of(host.controller().orElse(unknown)))).toList();
         Design withBmcs = Edit.put("", lacking).apply(design);

@@ -37,7 +37,7 @@ public final class PortEdits {
             Optional<ManagementController> bmc = host.controller();
             return host.withController(Optional.of(
                     new ManagementController(bmc.flatMap(ManagementController::address), changed,
-                            bmc.flatMap(ManagementController::power))));
+                            bmc.flatMap(ManagementController::power), Optional.empty())));
         }
         List<Port> ports = new ArrayList<>(Ports.of(element));
         changed.ifPresentOrElse(other -> ports.set(port.number() - 1, other), () -> ports.remove(port.number() - 1));

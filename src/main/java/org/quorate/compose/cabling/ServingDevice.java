@@ -89,7 +89,7 @@ public final class ServingDevice {
 
     private static ElementId addSwitch(CablingDraft draft, Equipment device, ElementId site, ElementId network) {
         String name = draft.fresh().wanted("sw-" + draft.original().find(site).orElseThrow().name());
-        Switch added = new Switch(draft.fresh().id(Switch.class, name), name, device.place(), List.of(network), List.of());
+        Switch added = new Switch(draft.fresh().id(Switch.class, name), name, device.place(), List.of(network), List.of(), List.of());
         draft.put(added);
         return added.id();
     }

@@ -17,7 +17,7 @@ public final class SiteLinks {
     /// Returns a link for all networks, which is named after its sites.
     public static SiteLink between(Element from, Element to, Fresh fresh) {
         String name = fresh.wanted(from.name() + "-" + to.name());
-        return new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty());
+        return new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty(), List.of());
     }
 
     /// Connects a network between two sites, on a link or cable that they have, or else on a new link.

@@ -189,7 +189,7 @@ final class SwitchChoice {
 
     private Switch add(String firstName, Optional<ElementId> place, CableRow row) {
         String name = draft.fresh().next(firstName);
-        Switch device = new Switch(draft.fresh().id(Switch.class, name), name, place, List.of(row.id()), List.of());
+        Switch device = new Switch(draft.fresh().id(Switch.class, name), name, place, List.of(row.id()), List.of(), List.of());
         draft.put(device);
         return device;
     }

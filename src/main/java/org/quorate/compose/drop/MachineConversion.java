@@ -2,6 +2,7 @@ package org.quorate.compose.drop;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
@@ -108,7 +109,7 @@ public final class MachineConversion {
         removeFencing(host, FenceAgent.OUTLET, !host.supplies().isEmpty());
         removeFencing(host, FenceAgent.CHASSIS, false);
         return new VirtualMachine(host.id(), host.name(), Optional.empty(), ports, host.cores(), host.memory(), List.of(), false,
-                Optional.empty()).withNetworkNames(host.interfaces(), host.resolves());
+                Optional.empty(), List.of(), Optional.empty(), Map.of(), Map.of()).withNetworkNames(host.interfaces(), host.resolves());
     }
 
     private Host toHost(VirtualMachine vm) {

@@ -230,7 +230,7 @@ public final class NewMachine {
         ElementId id = fresh.id(Host.class, name);
         Host like = lastHost(role).orElseGet(() -> Host.named(id, name));
         return new Host(id, name, place.map(Element::id), supplies(place), ports(addresses), controller(like), like.watchdog(), like.cores(),
-                like.memory(), like.hypervisor());
+                like.memory(), like.hypervisor(), Map.of(), Map.of());
     }
 
     private List<PowerSupply> supplies(Optional<Element> place) {
@@ -244,7 +244,8 @@ public final class NewMachine {
     /// The address stays unknown, because a guess can belong to another host.
     private static Optional<ManagementController> controller(Host like) {
         return like.controller().map(present -> new ManagementController(Optional.empty(),
-                present.port().map(port -> new Port(port.network(), port.through(), Optional.empty())), Optional.empty()));
+                present.port().map(port -> new Port(port.network(), port.through(), Optional.empty())), Optional.empty(),
+                        Optional.empty()));
     }
 
     /// a port for each link whose network is known, through its switch where there is but one

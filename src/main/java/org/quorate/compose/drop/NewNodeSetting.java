@@ -18,7 +18,6 @@ import org.quorate.fencing.LevelFactory;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Foreign;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
@@ -112,7 +111,7 @@ final class NewNodeSetting {
         return candidates.filter(node -> !node.isClusterNode() && draft.topology().named(RemoteNodeEntry.class, node.name()).isEmpty())
                 .map(Node::name).findFirst()
                 .map(name -> Verdict.of(Offer.adding("Add node attributes of " + name, name + " gets node attributes and utilization",
-                        List.of(new RemoteNodeEntry(fresh.id(RemoteNodeEntry.class, name), name, List.of(), List.of(), Foreign.NONE)))))
+                        List.of(RemoteNodeEntry.empty(fresh.id(RemoteNodeEntry.class, name), name)))))
                 .orElseGet(() -> Verdict.refused(
                         "Drop node attributes on a remote or guest node that has none. Edit those of other nodes in the inspector"));
     }

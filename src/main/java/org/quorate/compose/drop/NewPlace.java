@@ -52,7 +52,8 @@ final class NewPlace {
             return Verdict.refused("A site cannot be placed in " + Words.a(draft, onto.get()));
         }
         String name = fresh.next(names(Site.class), "site1");
-        return Verdict.of(Offer.adding("Add site " + name, name + " becomes a site", List.of(new Site(fresh.id(Site.class, name), name))));
+        return Verdict.of(Offer.adding("Add site " + name, name + " becomes a site",
+                List.of(new Site(fresh.id(Site.class, name), name, Optional.empty()))));
     }
 
     Verdict rack(Optional<Element> onto) {

@@ -94,7 +94,7 @@ final class NewSwitch {
     /// @param others new or changed objects
     private Offer offer(Network network, String carried, Optional<Element> place, List<Element> others) {
         List<Element> elements = new ArrayList<>(others);
-        elements.addFirst(new Switch(id, name, place.map(Element::id), List.of(network.id()), List.of()));
+        elements.addFirst(new Switch(id, name, place.map(Element::id), List.of(network.id()), List.of(), List.of()));
         String where = place.map(each -> " in " + each.name()).orElse("");
         return Offer.adding("Add switch " + name, name + " becomes a switch of " + carried + where, elements);
     }

@@ -344,7 +344,7 @@ public final class RoleChange {
         for (ClusterNode member : node.flatMap(each -> before.find(each.element(), ClusterNode.class)).stream().toList()) {
             if (!member.attributes().isEmpty() || !member.utilization().isEmpty()) {
                 put(new RemoteNodeEntry(draft.fresh().id(RemoteNodeEntry.class, member.name()), member.name(), member.attributes(),
-                        member.utilization(), Foreign.NONE));
+                        member.utilization(), Foreign.NONE, Optional.empty()));
             }
         }
     }

@@ -73,7 +73,7 @@ final class HardwareWriter {
 
     private static Host withBmc(Host host, Optional<String> address) {
         return host.withController(Optional.of(host.controller().map(bmc -> bmc.withAddress(address))
-                .orElseGet(() -> new ManagementController(address, Optional.empty(), Optional.empty()))));
+                .orElseGet(() -> new ManagementController(address, Optional.empty(), Optional.empty(), Optional.empty()))));
     }
 
     private Host withOutlets(Host host, NodeValues values, NodeValues read) {

@@ -206,7 +206,8 @@ final class MachineWriter {
                     .orElseThrow(() -> new IllegalArgumentException("The host " + name + " does not exist. Add it under Hosts.")).id()));
             case RACK -> places.rack(row, CellValues.text(text));
             case ZONE -> setComponent(row, "zone",
-                    CellValues.text(text).map(name -> inventory.provide(Site.class, name, id -> new Site(id, name)).id()));
+                    CellValues.text(text).map(name -> inventory.provide(Site.class, name, id -> new Site(id, name, Optional.empty()))
+                            .id()));
             case SITE -> places.site(row, CellValues.text(text));
             case CPUS -> setComponent(row, "cores", CellValues.cpus(text));
             case MEMORY -> setComponent(row, "memory", CellValues.memory(text));

@@ -161,7 +161,8 @@ final class NetworkWriter {
 
     private Port plugged(Port port, Optional<String> name) {
         Optional<Switch> device =
-                name.map(each -> inventory.provide(Switch.class, each, id -> new Switch(id, each, Optional.empty(), List.of(), List.of())));
+                name.map(each -> inventory.provide(Switch.class, each, id -> new Switch(id, each, Optional.empty(), List.of(), List.of(),
+                        List.of())));
         device.filter(each -> !each.networks().contains(port.network())).ifPresent(
                 each -> inventory.put(each.withNetworks(Stream.concat(each.networks().stream(), Stream.of(port.network())).toList())));
         return new Port(port.network(), device.map(Switch::id), port.address());
@@ -201,11 +202,11 @@ final class NetworkWriter {
                         .filter(id -> inventory.find(Optional.of(id), Network.class).filter(NetworkWriter::isManagement).isPresent())
                         .findFirst().orElseGet(management),
                 Optional.empty(), Optional.empty()));
-        changeBmc(row, bmc -> new ManagementController(bmc.address(), Optional.of(plugged(port, name)), bmc.power()));
+        changeBmc(row, bmc -> new ManagementController(bmc.address(), Optional.of(plugged(port, name)), bmc.power(), Optional.empty()));
     }
 
     private static void changeBmc(MachineRow row, UnaryOperator<ManagementController> change) {
-        ManagementController unknown = new ManagementController(Optional.empty(), Optional.empty(), Optional.empty());
+        ManagementController unknown = ManagementController.UNKNOWN;
         row.changeHost(host -> host
                 .withController(Optional.of(change.apply(host.controller().orElse(unknown))).filter(bmc -> !bmc.equals(unknown))));
     }

@@ -11,7 +11,6 @@ import org.quorate.analysis.FailoverPairs;
 import org.quorate.analysis.Node;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
-import org.quorate.model.Foreign;
 import org.quorate.model.NvSet;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Value;
@@ -72,7 +71,7 @@ public final class PairWriter {
     }
 
     private RemoteNodeEntry entry(String name) {
-        return inventory.provide(RemoteNodeEntry.class, name, id -> new RemoteNodeEntry(id, name, List.of(), List.of(), Foreign.NONE));
+        return inventory.provide(RemoteNodeEntry.class, name, id -> RemoteNodeEntry.empty(id, name));
     }
 
     public Design design() {

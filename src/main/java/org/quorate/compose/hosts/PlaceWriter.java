@@ -51,7 +51,7 @@ final class PlaceWriter {
     }
 
     void site(MachineRow row, Optional<String> name) {
-        Optional<ElementId> site = name.map(each -> inventory.provide(Site.class, each, id -> new Site(id, each)).id());
+        Optional<ElementId> site = name.map(each -> inventory.provide(Site.class, each, id -> new Site(id, each, Optional.empty())).id());
         row.rack().ifPresentOrElse(rack -> inventory.put(rack.withSite(site)), () -> place(row, site));
     }
 

@@ -41,7 +41,7 @@ public final class SwitchWriter {
 
     private Switch provide(String text) {
         String name = CellValues.text(text).orElseThrow();
-        return inventory.provide(Switch.class, name, id -> new Switch(id, name, Optional.empty(), List.of(), List.of()));
+        return inventory.provide(Switch.class, name, id -> new Switch(id, name, Optional.empty(), List.of(), List.of(), List.of()));
     }
 
     /// A switch stays in its rack if only the rack's site is given.
@@ -50,7 +50,8 @@ public final class SwitchWriter {
         Optional<Rack> rack = rackName.flatMap(CellValues::text).map(each -> rack(each, siteName))
                 .or(() -> inventory.find(device.place(), Rack.class));
         Optional<ElementId> site =
-                siteName.flatMap(CellValues::text).map(each -> inventory.provide(Site.class, each, id -> new Site(id, each)).id());
+                siteName.flatMap(CellValues::text).map(each -> inventory.provide(Site.class, each, id -> new Site(id, each, Optional
+                        .empty())).id());
         if (rack.isPresent() && site.isPresent()) {
             CellValues.require(rack.get().site().isEmpty() || rack.get().site().equals(site),
                     "The rack of this switch is in another site. Correct the rack or the site.");

@@ -83,6 +83,6 @@ public final class FenceAll {
 
     private static Host withBmc(Host host, Optional<String> address) {
         return host.withController(Optional.of(host.controller()
-                .orElseGet(() -> new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())).withAddress(address)));
+                .orElse(ManagementController.UNKNOWN).withAddress(address)));
     }
 }

@@ -68,7 +68,7 @@ final class PlannedInfrastructure {
 
     private void link(String firstName, Site from, Site to) {
         String name = fresh.next(firstName);
-        put(new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty()));
+        put(new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty(), List.of()));
     }
 
     private void place(QuorumDevice device) {
@@ -83,7 +83,7 @@ final class PlannedInfrastructure {
 
     private ElementId addQnetdSite() {
         String name = fresh.wanted("qnetd-site");
-        Site site = new Site(fresh.id(Site.class, name), name);
+        Site site = new Site(fresh.id(Site.class, name), name, Optional.empty());
         put(site);
         sites.forEach(other -> link("wan-1", other, site));
         return site.id();
@@ -99,7 +99,8 @@ final class PlannedInfrastructure {
         List<ElementId> mirrors =
                 wanted.storage() == Infrastructure.Storage.MIRRORED ? List.of(fresh.id(SharedStorage.class, "san-2")) : List.of();
         String volume = guests.isEmpty() ? "data" : "vm-disks";
-        addArray(first, 0, List.of(new SharedStorage.Lun(volume, Optional.empty(), Optional.empty(), List.of(), mirrors)));
+        addArray(first, 0, List.of(new SharedStorage.Lun(volume, Optional.empty(), Optional.empty(), List.of(), mirrors, Optional
+                .empty())));
         mirrors.forEach(mirror -> addArray(mirror, 1, List.of()));
         guests.forEach(vm -> put(vm.withStorage(List.of(first))));
     }

@@ -93,7 +93,7 @@ public final class TypeConversion {
         String name = fresh.wanted(resource.name() + "-clone");
         retarget(resource.name(), name);
         return new Clone(fresh.id(Clone.class, name), name, Optional.empty(), resource.name(), List.of(),
-                List.of(NvSet.of(Nv.of("interleave", "true"))), false, Foreign.NONE);
+                List.of(NvSet.of(Nv.of("interleave", "true"))), false, List.of(), Foreign.NONE);
     }
 
     private Clone withAllPromoted(Clone clone, Resource resource, List<Primitive> primitives) {

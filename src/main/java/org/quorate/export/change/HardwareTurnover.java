@@ -180,13 +180,13 @@ final class HardwareTurnover {
     private static Element withoutOptions(Element element) {
         return switch (element) {
             case SharedStorage storage -> storage.withLuns(storage.luns().stream().map(HardwareTurnover::withoutCopies).toList());
-            case Switch device -> new Switch(device.id(), device.name(), device.place(), List.of(), device.supplies());
+            case Switch device -> new Switch(device.id(), device.name(), device.place(), List.of(), device.supplies(), List.of());
             default -> element;
         };
     }
 
     private static Lun withoutCopies(Lun volume) {
-        return new Lun(volume.name(), volume.device(), volume.size(), volume.users());
+        return new Lun(volume.name(), volume.device(), volume.size(), volume.users(), List.of(), Optional.empty());
     }
 
     /// Returns some objects that only one design has, and all such objects that they refer to.

@@ -10,7 +10,6 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
-import org.quorate.model.Foreign;
 import org.quorate.model.NaturalId;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
@@ -49,7 +48,7 @@ public record RemovedNodes(List<String> names, List<String> leftovers) {
         Elements elements = topology.elements();
         for (String name : names) {
             ElementId id = NaturalId.free(elements, RemoteNodeEntry.class, name);
-            elements = elements.with(new RemoteNodeEntry(id, name, List.of(), List.of(), Foreign.NONE));
+            elements = elements.with(RemoteNodeEntry.empty(id, name));
         }
         return names.isEmpty() ? cluster : cluster.withTopology(topology.withElements(elements));
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Foreign;
 import org.quorate.model.NaturalId;
 import org.quorate.model.NvSet;
 import org.quorate.model.RemoteNodeEntry;
@@ -82,7 +81,7 @@ record SettingOwner(Kind kind, String name) {
             return member.get().withAttributes(attributes);
         }
         ElementId free = NaturalId.free(topology.elements(), RemoteNodeEntry.class, name);
-        return topology.named(RemoteNodeEntry.class, name).orElse(new RemoteNodeEntry(free, name, List.of(), List.of(), Foreign.NONE))
+        return topology.named(RemoteNodeEntry.class, name).orElse(RemoteNodeEntry.empty(free, name))
                 .withAttributes(attributes);
     }
 

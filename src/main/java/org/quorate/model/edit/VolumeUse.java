@@ -50,7 +50,8 @@ public final class VolumeUse {
         return luns.stream().filter(lun -> lun.device().isEmpty() && lun.name().equals(last)).findFirst()
                 .map(lun -> replaced(luns, lun, withDevice(lun, device)))
                 .orElseGet(() -> Stream.concat(luns.stream(),
-                        Stream.of(new Lun(freeName(luns, last), Optional.of(device), Optional.empty(), List.of()))).toList());
+                        Stream.of(new Lun(freeName(luns, last), Optional.of(device), Optional.empty(), List.of(), List.of(), Optional
+                                .empty()))).toList());
     }
 
     private static String freeName(List<Lun> luns, String wanted) {
@@ -77,7 +78,7 @@ public final class VolumeUse {
 
     /// Adds a volume without a path, unless the storage has one of that name.
     public static Edit withName(SharedStorage storage, String name) {
-        Lun volume = new Lun(name, Optional.empty(), Optional.empty(), List.of());
+        Lun volume = new Lun(name, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
         return Edit.of("", design -> volumes(design, storage.id(), luns -> luns.stream().anyMatch(lun -> lun.name().equals(name)) ? luns
                 : Stream.concat(luns.stream(), Stream.of(volume)).toList()));
     }

@@ -30,7 +30,7 @@ final class Dom11RoomAfterDomainLoss extends BuiltInRule implements OutageRule {
     /// Without a placement strategy, a prediction starts resources that do not fit.
     @Override
     public Coverage coverage(Facts facts) {
-        return CapacityShortage.of(facts).isEnforced() ? coverage() : Coverage.NONE;
+        return CapacityShortage.of(facts).isEnforced() ? super.coverage(facts) : Coverage.NONE;
     }
 
     @Override

@@ -2,9 +2,12 @@ package org.quorate.rules.domains;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.finding.FindingTarget;
+import org.quorate.model.ElementId;
 import org.quorate.rules.Problem;
 
 /// Pairs a problem with the failure domain that causes it, to report a site and its only rack once.
@@ -27,9 +30,12 @@ record DomainProblem(FailureDomain domain, Problem problem) {
                 .toList();
         Problem rack = rackFirst.getFirst().problem;
         DomainProblem site = rackFirst.getLast();
-        return same.size() == 1 ? rack
-                : new Problem(rack.message(), Stream.concat(rack.subjects().stream(), Stream.of(site.domain.element())).toList(),
-                        rack.because(), rack.fixes(), rack.severity())
-                        .because("The same applies to %s, which has no other hosts.".formatted(site.domain));
+        if (same.size() == 1) {
+            return rack;
+        }
+        List<ElementId> subjects = Stream.concat(rack.subjects().stream(), Stream.of(site.domain.element())).toList();
+        return new Problem(rack.message(), subjects, rack.because(), rack.fixes(), rack.severity(), Optional.empty(), Optional.empty(),
+                Optional.empty(), FindingTarget.of(subjects), Optional.empty())
+                .because("The same applies to %s, which has no other hosts.".formatted(site.domain));
     }
 }

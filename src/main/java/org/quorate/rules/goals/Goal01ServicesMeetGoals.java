@@ -71,7 +71,7 @@ final class Goal01ServicesMeetGoals extends BuiltInRule implements GoalRule {
         because.addAll(cause.example().trial().effect().comeback().manualSteps());
         because.addAll(cause.otherFailures());
         List<ElementId> subjects = cause.services().stream().map(service -> service.resource().id()).toList();
-        Problem problem = new Problem(String.join(" ", impact), subjects, because, List.of(), Optional.empty());
+        Problem problem = Problem.of(String.join(" ", impact), subjects).because(because);
         return cause.example().requirement().entry().map(entry -> problem.atRequirement(FindingTarget.GOAL, entry.toString()))
                 .orElseGet(() -> problem.as(Severity.WARNING).atRequirement(FindingTarget.INTENTION, intention(cause)));
     }

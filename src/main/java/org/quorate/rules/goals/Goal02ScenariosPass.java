@@ -39,8 +39,8 @@ final class Goal02ScenariosPass extends BuiltInRule implements GoalRule {
 
     private static Miss miss(ScenarioVerdict result, int position) {
         String name = result.scenario().name();
-        Problem problem = new Problem("Scenario \"%s\" does not end as expected.".formatted(name), List.of(), result.problems(), List.of(),
-                Optional.empty()).atRequirement(FindingTarget.SCENARIO, String.valueOf(position));
+        Problem problem = Problem.of("Scenario \"%s\" does not end as expected.".formatted(name)).because(result.problems())
+                .atRequirement(FindingTarget.SCENARIO, String.valueOf(position));
         List<Counterexample.Risk> risks = List.of(new Counterexample.Risk(Optional.empty(), name, name));
         return new Miss(problem, new Counterexample(risks, List.of("--scenario", name), Optional.empty()), result.waiver());
     }

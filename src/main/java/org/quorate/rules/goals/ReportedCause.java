@@ -16,7 +16,6 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.model.SiteLink;
 import org.quorate.rules.Coverage;
-import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RequirementRule;
 import org.quorate.rules.Rule;
@@ -78,7 +77,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
             case SETTING ->
                     isUnnoticed ? finding.has(Trait.UNMONITORED) && finding.subjects().stream().anyMatch(this::isLink) : leavesNoNode;
             case BAN, RESOURCE, INSTANCES, STRATEGY, CONSTRAINT, TIMEOUT, REPLICA, WAITS_FOR_REPLICAS -> leavesNoNode;
-            case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
+            case FAULT -> rule.declaration().impactOf(finding).decides() && concernsService(finding);
             case THRESHOLD, RACE, TIME, DEPENDENCY, WITNESS, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };
     }

@@ -1,5 +1,6 @@
 package org.quorate.rules.resources;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
@@ -51,6 +52,6 @@ final class Res08PromotableHasRoles extends BuiltInRule {
     private static Edit plain(Clone clone) {
         return Remedy.change("Remove promotable from %s".formatted(clone.name()), clone.id(), Clone.class,
                 each -> new Clone(each.id(), each.name(), each.description(), each.child(), each.instanceAttributes(),
-                        NvSet.with(each.metaAttributes(), "promotable", Optional.empty()), false, each.foreign()));
+                        NvSet.with(each.metaAttributes(), "promotable", Optional.empty()), false, List.of(), each.foreign()));
     }
 }

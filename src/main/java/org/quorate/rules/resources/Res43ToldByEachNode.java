@@ -68,7 +68,7 @@ final class Res43ToldByEachNode extends BuiltInRule {
             String name = primitive.name() + "-clone";
             Clone clone =
                     new Clone(NaturalId.free(design.topology().elements(), Clone.class, name), name, Optional.empty(), primitive.name(),
-                            List.of(), List.of(), false, Foreign.NONE);
+                            List.of(), List.of(), false, List.of(), Foreign.NONE);
             return design.withTopology(design.topology().withElements(design.topology().elements().with(List.of(clone))));
         });
     }

@@ -48,7 +48,7 @@ public final class Pings {
                 .withOperationSet(Operations.of(AdvisedOperations.of(PING)));
         String cloneName = freeName(design.topology(), name + "-clone");
         Clone clone = new Clone(NaturalId.free(elements, Clone.class, cloneName), cloneName, Optional.empty(), name, List.of(),
-                List.of(NvSet.of(Nv.of("interleave", "true"))), false, Foreign.NONE);
+                List.of(NvSet.of(Nv.of("interleave", "true"))), false, List.of(), Foreign.NONE);
         Design added = Edit.put("", List.of(ping, clone)).apply(design);
         Facts facts = Facts.of(design.topology());
         if (facts.locations().isSymmetric() && facts.nodes().all().stream().allMatch(Node::isClusterNode)) {

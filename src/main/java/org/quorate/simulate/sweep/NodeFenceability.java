@@ -20,7 +20,6 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.analysis.Verdict.Kind;
-import org.quorate.analysis.effect.FenceEffect;
 import org.quorate.analysis.effect.FenceEffects;
 import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.whatif.event.Event;
@@ -32,7 +31,6 @@ import org.quorate.text.Count;
 public final class NodeFenceability {
 
     private final Row row;
-    private final Verdict verdict;
     private final boolean isNeeded;
     /// Of a guest node; empty for other nodes.
     private final List<NodeFenceability> hosts;
@@ -42,11 +40,10 @@ public final class NodeFenceability {
         hosts = configured instanceof WithHost guest ? guest.hosts().stream().map(host -> of(facts, host)).toList() : List.of();
         row = switch (configured) {
             case ByDevice own -> afterOwnFailure(facts, withEffects(facts, own));
-            case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList());
+            case WithHost guest -> new WithHost(guest.node(), guest.vm(), hosts.stream().map(NodeFenceability::row).toList(),
+                    guest.miss());
         };
-        Optional<FenceEffect.Misses> miss = row instanceof WithHost ? FenceEffects.of(facts).missOfGuest(row.node()) : Optional.empty();
-        verdict = miss.map(each -> Verdict.of(each.cause(), each.reason())).orElseGet(row::verdict);
-        isNeeded = miss.isPresent() || !row.isOfOnlyMember(facts.nodes());
+        isNeeded = !row.isOfOnlyMember(facts.nodes());
         exceptions = new Lazy<>(() -> row instanceof WithHost || isImpossible() ? List.of()
                 : Stream.of(FencingCase.values()).filter(each -> each.prevents(row.node(), facts)).toList());
     }
@@ -143,9 +140,8 @@ public final class NodeFenceability {
         return row.node();
     }
 
-    /// Returns the verdict of its row, unless it is a guest node that keeps running when its VM is stopped.
     public Verdict verdict() {
-        return verdict;
+        return row.verdict();
     }
 
     public Row row() {
@@ -169,12 +165,12 @@ public final class NodeFenceability {
 
     /// Whether a device or watchdog is known to be there for the node. Its power and its cables can still be unknown.
     public boolean canBeFenced() {
-        return Assurance.of(verdict).isConfirmed();
+        return Assurance.of(verdict()).isConfirmed();
     }
 
     /// Whether the node is known to be unfenceable. If neither this nor [#canBeFenced] holds, the answer is unknown.
     public boolean isImpossible() {
-        return !verdict.isPossible();
+        return !verdict().isPossible();
     }
 
     /// Whether the node can be fenced although one of its levels or devices cannot work.
@@ -184,7 +180,7 @@ public final class NodeFenceability {
 
     /// Selects the node's mark. A guest node has the worst one of its hosts.
     public Assurance assurance() {
-        Assurance own = Assurance.of(verdict);
+        Assurance own = Assurance.of(verdict());
         if (own.isConfirmed() && isLimited()) {
             return Assurance.CONDITIONAL;
         }
@@ -200,7 +196,7 @@ public final class NodeFenceability {
     public String brief() {
         return switch (assurance()) {
             case HAS_DEVICE -> exceptions().isEmpty() ? "has a fence device" : text();
-            case UNKNOWN -> Assurance.limit(verdict);
+            case UNKNOWN -> Assurance.limit(verdict());
             case WORKS, CONDITIONAL, IMPOSSIBLE -> text();
         };
     }
@@ -210,11 +206,11 @@ public final class NodeFenceability {
         if (canBeFenced()) {
             return "can be fenced" + condition(List.of(this)).map(condition -> ", " + condition).orElse("");
         }
-        return isImpossible() ? "cannot be fenced: " + String.join("; ", reasons(Kind.IMPOSSIBLE)) : verdict.text();
+        return isImpossible() ? "cannot be fenced: " + String.join("; ", reasons(Kind.IMPOSSIBLE)) : verdict().text();
     }
 
     List<String> reasons(Kind kind) {
-        return verdict.reasons().stream().filter(reason -> reason.cause().kind() == kind).map(Verdict.Reason::text).toList();
+        return verdict().reasons().stream().filter(reason -> reason.cause().kind() == kind).map(Verdict.Reason::text).toList();
     }
 
     /// Returns the most important limit of some nodes that can be fenced.
@@ -229,7 +225,7 @@ public final class NodeFenceability {
         }
         // A tick has no condition beside it. The details name the cases that need two failures.
         boolean works = nodes.stream().allMatch(node -> node.assurance() == Assurance.WORKS);
-        List<Verdict> verdicts = nodes.stream().map(node -> node.verdict).toList();
+        List<Verdict> verdicts = nodes.stream().map(NodeFenceability::verdict).toList();
         return exception(nodes).filter(_ -> !works).or(() -> unknown(verdicts).stream().findFirst().map(fact -> fact + " unknown"));
     }
 

@@ -15,7 +15,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.rules.goals.CauseCase;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.cause.CauseChain;
@@ -30,7 +30,7 @@ class CuresTest {
     void eachCauseHasACureOrADecisionForTheOwner(CauseChain.Kind kind) {
         String caseId = CauseCase.of(FACTS, new CauseChain.Root(kind, List.of()), FailureKind.HOST);
 
-        String sentence = Rules.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow();
+        String sentence = RuleCatalogue.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow();
 
         assertThat(sentence.startsWith("Decide ")).isEqualTo(!Cures.of(kind).hasOwnCure() && kind != CauseChain.Kind.FAULT);
     }
@@ -46,7 +46,7 @@ class CuresTest {
                 isPowerFailure ? FailureKind.POWER : FailureKind.HOST);
 
         assertThat(caseId).isEqualTo(expected);
-        assertThat(Rules.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow()).doesNotStartWith("Decide ");
+        assertThat(RuleCatalogue.standard().page(GoalMiss.RULE).orElseThrow().fixOfCase(caseId).orElseThrow()).doesNotStartWith("Decide ");
         assertThat(Cures.of(kind).hasOwnCure()).isTrue();
     }
 

@@ -24,7 +24,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Site;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.safety.ChangeGuard;
@@ -35,7 +35,7 @@ import org.quorate.simulate.whatif.event.Event;
 /// No change cures anything by deleting a fact. The facts are counted in the design file, independently of the guard.
 class StatedFactsLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final Pattern FACT =
             Pattern.compile("\\b(place|site|rack|feed|source|through|address|subnet|roundTrip|start|promote): [\\w./-]+");
     private static final int DELETIONS = 30;

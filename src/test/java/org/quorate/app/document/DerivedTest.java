@@ -43,14 +43,14 @@ class DerivedTest {
 
     @Test
     void withoutADelayAnEditIsComputedAtOnceOrAfterWhatIsUnderWay() {
-        session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a")));
-        session.commit(Edit.put("Add", new Site(ElementId.of("b"), "b")));
+        session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a", Optional.empty())));
+        session.commit(Edit.put("Add", new Site(ElementId.of("b"), "b", Optional.empty())));
         assertThat(background).hasSize(1);
         background.remove().run();
         assertThat(derived.isStale()).isTrue();
         background.remove().run();
         assertThat(derived.isStale()).isFalse();
-        session.commit(Edit.put("Add", new Site(ElementId.of("c"), "c")));
+        session.commit(Edit.put("Add", new Site(ElementId.of("c"), "c", Optional.empty())));
         assertThat(background).hasSize(1);
     }
 
@@ -60,7 +60,7 @@ class DerivedTest {
         List<Integer> steps = new ArrayList<>();
         Derived<Design, List<Boolean>> slow = new Derived<>(session, design -> design, _ -> LongWork.map("", List.of(1, 2, 3), step -> {
             if (steps.isEmpty()) {
-                session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a")));
+                session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a", Optional.empty())));
             }
             return steps.add(step);
         }), background::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
@@ -74,7 +74,7 @@ class DerivedTest {
     @Test
     void aValueIsPendingAfterAnEditAndGoneWithItsDesign() {
         background.remove().run();
-        session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a")));
+        session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a", Optional.empty())));
         assertThat(derived.freshness().getValue()).isEqualTo(Freshness.PENDING);
         assertThat(derived.value()).contains("before");
 

@@ -26,7 +26,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.work.CountedWork;
@@ -39,7 +39,7 @@ class GoalTaskTest {
     private final Design design = GoalEdits.intend(Optional.empty(), Optional.empty(), false, false).then(GoalEdits.add(goal))
             .apply(TestWindow.read(Path.of("src/test/resources/paths/san-one-switch.yaml")));
     private final DesignSession session = new DesignSession(design, InstantSource.system());
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
     private final Derived<Meaning, CheckResult> check = new Derived<>(session, _ -> session.meaning(),
             meaning -> checker.check(meaning.design()), jobs::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
     private boolean isHidden;

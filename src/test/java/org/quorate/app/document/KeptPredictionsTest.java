@@ -29,7 +29,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.search.WeakDesigns;
@@ -41,7 +41,7 @@ class KeptPredictionsTest {
 
     private final Deque<Runnable> jobs = new ArrayDeque<>();
     private final DesignSession session = new DesignSession(Design.EMPTY, InstantSource.system());
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
     private final Derived<Meaning, CheckResult> check = new Derived<>(session, _ -> session.meaning(),
             meaning -> checker.check(meaning.design(), meaning.facts()), jobs::add, Runnable::run, Duration.ZERO,
             new SimpleBooleanProperty(true));

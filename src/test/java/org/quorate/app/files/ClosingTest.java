@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,7 +19,7 @@ import org.quorate.model.edit.Edit;
 @ExtendWith(WindowExtension.class)
 class ClosingTest {
 
-    private static final Edit ADD = Edit.put("Add", new Site(ElementId.of("far"), "far"));
+    private static final Edit ADD = Edit.put("Add", new Site(ElementId.of("far"), "far", Optional.empty()));
 
     @Test
     void theQuestionSaysThatTheFileIsGone(TestWindow window) throws Exception {

@@ -30,7 +30,7 @@ import org.quorate.app.widget.theme.Theme;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Parameter;
 import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
@@ -125,7 +125,7 @@ class WelcomePageTest {
         assertThat(robot.lookup("#clear-recent").tryQuery()).as("nothing recent, nothing to clear").isEmpty();
         Path here = Files.writeString(folder.resolve("here.yaml"), "");
         Design broken = org.quorate.Designs.cluster().nodes(2).property("stonith-enabled", "false").design();
-        portraits.keep(here, broken, new Checker(Rules.standard()).check(broken));
+        portraits.keep(here, broken, new Checker(RuleCatalogue.standard()).check(broken));
         recent.add(here);
         Frames.after(page::refresh);
         long errors = portraits.find(here).orElseThrow().errors();

@@ -29,7 +29,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Applies random patterns to random selections, several times in a row, so that later rounds meet partly cabled designs.
 class CablePatternLawTest {
@@ -81,7 +81,8 @@ class CablePatternLawTest {
     }
 
     private static List<String> errors(Design design) {
-        return new Checker(Rules.standard()).check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR)
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream().filter(finding -> finding.severity()
+                == Severity.ERROR)
                 .map(Finding::rule).toList();
     }
 

@@ -24,7 +24,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The connection addresses of remote and guest nodes agree with their ports, whichever way they are set.
 class ConnectionAddressesTest {
@@ -166,7 +166,7 @@ class ConnectionAddressesTest {
     }
 
     private static List<String> findings(Design design) {
-        return new Checker(Rules.standard()).check(design).findings().stream().filter(finding -> finding.rule().equals("REM-25"))
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream().filter(finding -> finding.rule().equals("REM-25"))
                 .map(Finding::message).toList();
     }
 }

@@ -52,7 +52,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.Removal;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class CopyingTest {
 
@@ -298,7 +298,8 @@ class CopyingTest {
         Design design = FixedDesigns.named("three-node-remotes-guests");
         Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.facts(after).fencing().levels("node4")).extracting(FencingLevel::index).containsExactly("1", "2", "3");
-        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
+        assertThat(new Checker(RuleCatalogue.standard()).check(after).findings())
+                .filteredOn(finding -> finding.severity() == Severity.ERROR)
                 .extracting(Finding::rule).containsOnly("FEN-15", "FEN-66");
         assertThat(after.topology().all(PowerFeed.class)).hasSize(2);
     }

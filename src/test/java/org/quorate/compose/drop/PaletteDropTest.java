@@ -67,7 +67,7 @@ import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
@@ -124,7 +124,7 @@ class PaletteDropTest {
         Design named = Designs.cluster().nodes(2).addresses("node1", "alpha").addresses("node2", "beta").design();
         Design after = best(named, drop(named, CLUSTER_NODE, Optional.empty()));
         assertThat(get(after, ClusterNode.class, "node3").addresses()).containsExactly("");
-        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.rule().equals("NET-02"))
+        assertThat(new Checker(RuleCatalogue.standard()).check(after).findings()).filteredOn(finding -> finding.rule().equals("NET-02"))
                 .flatMap(Finding::subjects).contains(get(after, ClusterNode.class, "node3").id());
     }
 
@@ -231,7 +231,7 @@ class PaletteDropTest {
     void what_is_dropped_on_a_node_gets_no_warning(PaletteItem item, String name, String node) {
         Design after = best(room, drop(room, item, on(node)));
         ElementId resource = Room.id(after, Primitive.class, name);
-        assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() != Severity.INFO)
+        assertThat(new Checker(RuleCatalogue.standard()).check(after).findings()).filteredOn(finding -> finding.severity() != Severity.INFO)
                 .filteredOn(finding -> finding.subjects().contains(resource)).isEmpty();
     }
 

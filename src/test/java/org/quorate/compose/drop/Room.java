@@ -57,7 +57,8 @@ public final class Room {
     private static Host furnished(Host host, String rack, String controller) {
         Host placed = host.withPlace(Optional.of(id(rack)));
         Host fed = placed.withSupplies(List.of(new PowerSupply(Optional.of(id("pdu-a")), Optional.of(host.name().substring(4)))));
-        return fed.withController(Optional.of(new ManagementController(Optional.of(controller), Optional.empty(), Optional.empty())));
+        return fed.withController(Optional.of(new ManagementController(Optional.of(controller), Optional.empty(), Optional.empty(),
+                Optional.empty())));
     }
 
     public static ElementId id(String value) {

@@ -15,8 +15,8 @@ import org.quorate.model.SharedStorage.Lun;
 
 class StorageLinkingTest {
 
-    private static final Lun BLANK = new Lun("lun1", Optional.empty(), Optional.empty(), List.of());
-    private static final Lun NAMED = new Lun("data", Optional.of("/dev/a"), Optional.empty(), List.of());
+    private static final Lun BLANK = new Lun("lun1", Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
+    private static final Lun NAMED = new Lun("data", Optional.of("/dev/a"), Optional.empty(), List.of(), List.of(), Optional.empty());
 
     private static Designs with(Lun... volumes) {
         return Designs.cluster().hosts(2).resource("fs", "ocf:heartbeat:Filesystem")

@@ -40,7 +40,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class FencingSetupTest {
 
@@ -224,13 +224,13 @@ class FencingSetupTest {
     @Test
     void aPduWithoutAHostMapHidesNoErrorOfTheOtherRoomAndGetsItsMap() throws Exception {
         Design design = DesignFile.read(Path.of("src/test/resources/fencing/pdu-without-map.yaml")).design();
-        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("DOM-02"))
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("DOM-02"))
                 .flatExtracting(Finding::subjects).contains(design.topology().named(ClusterNode.class, "node2").orElseThrow().id());
         FencingSetup setup = paste(paste(Setups.of(design), 1, 4, "10.0.9.203"), 0, 7, "10.0.9.202\n10.0.9.204");
         Design after = setup.result().design();
         assertThat(device(after, "fence-pdu-1").parameter("pcmk_host_map")).contains("node1:1;node3:2;remote2:3;remote4:4");
         assertThat(levels(after, "remote3")).containsExactly("1 fence-remote3", "2 fence-pdu-3,fence-pdu-4");
-        assertThat(new Checker(Rules.standard()).check(after).findings()).extracting(Finding::rule).doesNotContain("FEN-24");
+        assertThat(new Checker(RuleCatalogue.standard()).check(after).findings()).extracting(Finding::rule).doesNotContain("FEN-24");
     }
 
     @Test

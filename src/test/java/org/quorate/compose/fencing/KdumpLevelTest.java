@@ -12,7 +12,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class KdumpLevelTest {
 
@@ -74,7 +74,7 @@ class KdumpLevelTest {
         FencingSetup ipmi = Setups.paste(Setups.of(Setups.rooms(3).design()), 0, 1, "10.0.9.1\n10.0.9.2\n10.0.9.3");
         Design design = ipmi.adding(FencingMethod.KDUMP).result().design();
 
-        assertThat(new Checker(Rules.standard()).check(design, Facts.of(design.topology())).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design, Facts.of(design.topology())).findings())
                 .noneMatch(finding -> finding.rule().equals("DOM-10"));
     }
 

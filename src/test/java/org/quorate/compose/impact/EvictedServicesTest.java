@@ -26,7 +26,7 @@ import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Machine;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Remote nodes become guest nodes, while a rule keeps their service on remote nodes.
 class EvictedServicesTest {
@@ -78,7 +78,7 @@ class EvictedServicesTest {
     }
 
     private static List<String> moves(Design before, Design after) {
-        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).moves().stream()
+        return Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard())).moves().stream()
                 .map(move -> move.kind().word() + " " + move.resource() + " " + move.places()).toList();
     }
 

@@ -38,7 +38,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// With the default answers, a change of role deletes no service. While the machine stays a node, each service keeps its scores
 /// and preferences, and moves only between nodes of equal score, never off the changed machine.
@@ -52,7 +52,7 @@ class RoleLawTest {
     private static final List<String> NO_FENCE_DEVICE = List.of("FEN-03", "FEN-04", "FEN-06");
     private static final List<String> OTHER_VOTES = List.of("DOM-01", "DOM-08", "FEN-42");
     private static final String INSTANCES_ON_ONE_HOST = "DOM-05";
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private final Map<String, List<String>> faults = new TreeMap<>();
     private final IdentityHashMap<Design, List<Finding>> errors = new IdentityHashMap<>();

@@ -34,7 +34,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.rules.Checker;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.event.Event;
@@ -67,7 +67,7 @@ class PlannedClusterTest {
     }
 
     private static void assertSound(Design design) {
-        assertThat(new Checker(Rules.standard()).check(design).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings())
                 .filteredOn(finding -> finding.severity() != Severity.INFO || finding.rule().equals("FEN-60"))
                 .isEmpty();
     }

@@ -32,8 +32,8 @@ class ResourceDependenciesTest {
 
     private static Designs withStorage() {
         return cluster().with(new SharedStorage(Room.id("san"), "san", Optional.empty(), Optional.empty(),
-                List.of(new Lun("a", Optional.of("/dev/a"), Optional.empty(), List.of()),
-                        new Lun("b", Optional.empty(), Optional.empty(), List.of())),
+                List.of(new Lun("a", Optional.of("/dev/a"), Optional.empty(), List.of(), List.of(), Optional.empty()),
+                        new Lun("b", Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty())),
                 List.of(), List.of()));
     }
 

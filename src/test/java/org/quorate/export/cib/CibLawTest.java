@@ -69,7 +69,8 @@ class CibLawTest {
         }
         elements.add(new Group(ElementId.of("resource.g"), "g", Optional.of(texts.get(4)), List.of("m"), List.of(), sets(texts, 5, "g"), Foreign.NONE));
         elements.add(primitive("m", texts, 6));
-        elements.add(new Clone(ElementId.of("resource.c"), "c", Optional.empty(), "k", List.of(), sets(texts, 7, "c"), false, Foreign.NONE));
+        elements.add(new Clone(ElementId.of("resource.c"), "c", Optional.empty(), "k", List.of(), sets(texts, 7, "c"), false, List.of(),
+                Foreign.NONE));
         elements.add(primitive("k", texts, 8));
         elements.add(new LocationConstraint(ElementId.of("constraint.l1"), "l1", new LocationConstraint.Pattern(texts.get(9)), Optional.empty(),
                 new LocationConstraint.OnNode(texts.get(10), new Score(texts.get(11))), Optional.of(texts.get(12)), Foreign.NONE));

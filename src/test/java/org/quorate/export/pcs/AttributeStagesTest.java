@@ -32,7 +32,7 @@ import org.quorate.model.CibRule;
 import org.quorate.model.CibRule.NodeExpression;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The scripts' stages, judged by crm_simulate, and Quorate's prediction of them. `StagesOnAClusterTest` runs them on a cluster.
 class AttributeStagesTest {
@@ -101,7 +101,7 @@ class AttributeStagesTest {
     }
 
     private static org.quorate.diff.Comparison compare(Design before, Design after) {
-        return org.quorate.diff.Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard()));
+        return org.quorate.diff.Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard()));
     }
 
     private static String withAttribute(String cib, String name, String value) {

@@ -144,7 +144,7 @@ class FragmentsTest {
             """)
     void xmlIsNotMergedIfItWouldDuplicateAnElement(String format, String selected, String element) throws IOException {
         RemoteNodeEntry entry = new RemoteNodeEntry(Designs.id("entry"), "far", List.of(NvSet.of(Nv.of("rack", "b"))), List.of(),
-                Foreign.NONE);
+                Foreign.NONE, Optional.empty());
         Design design = Designs.cluster().nodes(2).resource("a--b").param("a--b", "fake", "s3cret").operation("a--b", "monitor", "10s")
                 .attribute("node1", "room", "a").remote("far").with(entry).fence("fence", "fence_ipmilan", "node1")
                 .level("node1", 1, "fence").design();

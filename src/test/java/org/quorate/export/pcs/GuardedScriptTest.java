@@ -48,7 +48,7 @@ class GuardedScriptTest {
                 .location("web", "n", "5").change(LocationConstraint.class, "loc-web-n", each -> each
                         .withPlace(new LocationConstraint.OnNode("n'2;touch hacked", new Score("5"))))
                 .with(new Unmodelled(Designs.id("x"), "x", "tags", "<tag id=\"x'$(touch hacked)\"/>")).attribute("n'2", "a b", EVIL).design();
-        return design.withInfo(new Info(EVIL, "", EVIL, "", Optional.empty(), Optional.empty()));
+        return design.withInfo(new Info(EVIL, "", EVIL, "", List.of(), Optional.empty(), Optional.empty()));
     }
 
     private static ExportResult export(Design design, String... findings) {

@@ -72,7 +72,8 @@ class PcsVersionTest {
 
     @Test
     void isTheDesignsUnlessAnotherIsWanted() {
-        Design design = Designs.cluster().nodes(1).design().withInfo(new Info("", "", "", "", Optional.empty(), Optional.of("0.12")));
+        Design design = Designs.cluster().nodes(1).design()
+                .withInfo(new Info("", "", "", "", List.of(), Optional.empty(), Optional.of("0.12")));
         PcsExporter exporter = new PcsExporter();
 
         assertThat(exporter.export(design, ExportOptions.DEFAULT).text()).contains("for pcs 0.12.", "PCS=0.12");

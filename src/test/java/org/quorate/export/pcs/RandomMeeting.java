@@ -28,13 +28,13 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Templates;
 
 /// Draws a design without errors: a template, and then random edits of the window. An edit is undone if its errors cannot be fixed.
 final class RandomMeeting {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final List<String> TEMPLATES = List.of("two-node-qdevice", "three-node-remotes-guests", "two-node-qdevice");
     private static final List<Nv> ATTRIBUTES = List.of(Nv.of("room", "east"), Nv.of("owner", "Tom & Ann's"), Nv.of("offset", "-1"));
     private static final List<PaletteItem> USUAL = List.of(PaletteItem.REMOTE_NODE, PaletteItem.GUEST_NODE, PaletteItem.FENCING_LEVEL,

@@ -20,7 +20,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The order in which remote and guest nodes are added, readdressed, renamed and removed. `YearOfChangesTest` proves it on a cluster.
 class RemoteNodeLifeTest {
@@ -108,7 +108,7 @@ class RemoteNodeLifeTest {
     private static String warning(Designs before, Designs after) {
         Design old = before.location("web", "inner", "INFINITY").design();
         Design now = after.location("web", "inner", "INFINITY").design();
-        return String.join(" ", Comparison.of(old, now, Optional.empty(), new Checker(Rules.standard())).interruptions());
+        return String.join(" ", Comparison.of(old, now, Optional.empty(), new Checker(RuleCatalogue.standard())).interruptions());
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The comparison, the change script and the guarded script agree on which properties differ.
 class RenamedPropertiesTest {
@@ -152,7 +152,7 @@ class RenamedPropertiesTest {
         Design before = cluster("3.0.3", "fencing-enabled=true fencing-timeout=90s");
         Design after = Versioned.to("3.0.3", design("stonith-enabled=true stonith-timeout=120s concurrent-fencing=true"));
 
-        var comparison = org.quorate.diff.Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard()));
+        var comparison = org.quorate.diff.Comparison.of(before, after, Optional.empty(), new Checker(RuleCatalogue.standard()));
 
         assertThat(comparison.consequences().toString()).doesNotContain("OPS-20");
     }

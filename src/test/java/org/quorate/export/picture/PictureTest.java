@@ -27,7 +27,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class PictureTest {
 
@@ -113,7 +113,7 @@ class PictureTest {
     void theOverlayOfFindingsMarksThem() throws IOException, UnusableFileException {
         String text = DesignText.print(design, Comments.NONE).replace("10.0.0.12", "10.0.0.11");
         Design doubled = DesignText.parse("doubled.yaml", text).design();
-        Finding error = new Checker(Rules.standard()).check(doubled).findings().getFirst();
+        Finding error = new Checker(RuleCatalogue.standard()).check(doubled).findings().getFirst();
         Look look = Look.PRINT.withOverlay(Overlay.FINDINGS, List.of(error));
         assertThat(Picture.png(design, ExportOptions.DEFAULT.withLook(look)))
                 .isNotEqualTo(Picture.png(design, ExportOptions.DEFAULT.withLook(look.withOverlay(Overlay.FINDINGS, List.of()))));

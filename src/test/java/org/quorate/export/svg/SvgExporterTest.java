@@ -7,6 +7,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
@@ -70,7 +71,7 @@ class SvgExporterTest {
         Design design = Designs.cluster().site("hall").design();
         String evil = "</text><script>\"&'\u0001\ud800";
         Design hostile = design.withTopology(design.topology().withElements(design.topology().elements().with(
-                new Site(Designs.id("hall"), evil))));
+                new Site(Designs.id("hall"), evil, Optional.empty()))));
         String svg = svg(hostile);
         assertThat(parsed(svg).getElementsByTagName("script").getLength()).isZero();
         assertThat(svg).contains("�").doesNotContain("\u0001");

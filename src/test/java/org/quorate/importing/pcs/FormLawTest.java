@@ -29,11 +29,12 @@ import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A script, the CIB that the installed pcs builds from it, and the `pcs config` listing of that CIB get the same findings.
 public class FormLawTest {
 
-    private static final Rules RULES = Rules.standard();
+    private static final Rules RULES = RuleCatalogue.standard();
     private static final Path PARTS = Path.of("src/test/resources/importing/forms/script-parts.txt");
     /// Redirects the script to files, and gives the CIB the nodes and the name that Pacemaker would add. `--force` lets
     /// mistakes through.

@@ -15,7 +15,8 @@ import org.quorate.rules.RuleVerdict;
 class Dom12StorageUseIsKnownTest {
 
     private static final SharedStorage SAN = new SharedStorage(Designs.id("san"), "san", Optional.empty(), Optional.empty(),
-            List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), List.of())), List.of(), List.of());
+            List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), List.of(), List.of(), Optional.empty())), List
+                    .of(), List.of());
 
     private final Dom12StorageUseIsKnown rule = new Dom12StorageUseIsKnown();
 

@@ -17,7 +17,7 @@ import org.quorate.model.Network;
 import org.quorate.model.PowerSupply;
 import org.quorate.rules.Checker;
 import org.quorate.rules.ExpectedFix;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// A watchdog, or a device on another PDU, is no reason to take a node's fence device away unasked.
 class FencingStaysAsStrongTest {
@@ -103,6 +103,7 @@ class FencingStaysAsStrongTest {
     }
 
     private static List<Finding> findings(String rule, Design design) {
-        return new Checker(Rules.standard()).check(design).findings().stream().filter(finding -> finding.rule().equals(rule)).toList();
+        return new Checker(RuleCatalogue.standard()).check(design).findings().stream().filter(finding -> finding.rule().equals(rule))
+                .toList();
     }
 }

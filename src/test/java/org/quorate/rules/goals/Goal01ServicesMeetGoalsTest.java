@@ -20,8 +20,8 @@ import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
-import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import tools.jackson.databind.JsonNode;
 
 class Goal01ServicesMeetGoalsTest {
@@ -30,7 +30,7 @@ class Goal01ServicesMeetGoalsTest {
     private static final String ARRAY = GoalCases.text("array-in-one-room", "{survive: [host]}", "{survive: [storage, site]}");
 
     private static CheckResult check(Design design, LocalDate today) {
-        Checker checker = new Checker(Rules.standard(), Map.of(), () -> today);
+        Checker checker = new Checker(RuleCatalogue.standard(), Map.of(), () -> today);
         Facts facts = Facts.of(design.topology());
         return DesignCheck.of(checker, design, facts).reporting(new CheckResult(List.of(), List.of(), List.of())).assess(GoalScope.REQUIRED)
                 .result();

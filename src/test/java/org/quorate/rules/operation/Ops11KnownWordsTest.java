@@ -18,7 +18,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Settings;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Ops11KnownWordsTest {
 
@@ -77,7 +77,7 @@ class Ops11KnownWordsTest {
                 new Settings.Waiver("NET-05", Optional.empty(), "seen")), Map.of("NET-05", "none", "NET-6", "off", "NET-07", "off"));
         Design design = Designs.cluster().nodes(2).design().withSettings(settings);
 
-        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("OPS-11"))
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("OPS-11"))
                 .allMatch(finding -> finding.caseId().equals(Optional.of("settings")))
                 .extracting(finding -> finding.target()
                         .option(), finding -> Stated.in(finding.message(), List.of("NET-5", "NET-05", "NET-6", "NET-06", "none")))

@@ -9,7 +9,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Ops13FailuresAreRecoveredTest {
 
@@ -43,7 +43,8 @@ class Ops13FailuresAreRecoveredTest {
 
     @Test
     void eachCaseHasItsOwnReason() {
-        Finding finding = new Checker(Rules.standard()).check(service().operation("r", "monitor", "10s", "on-fail", "stop").design())
+        Finding finding = new Checker(RuleCatalogue.standard()).check(service().operation("r", "monitor", "10s", "on-fail", "stop")
+                .design())
                 .findings().stream().filter(each -> each.rule().equals("OPS-13")).findFirst().orElseThrow();
         assertThat(rule.page().why()).contains("migration-threshold");
         assertThat(rule.page().why(finding)).contains("on-fail").doesNotContain("migration-threshold");

@@ -22,7 +22,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Ops19ShippedSoftwareTest {
 
@@ -64,7 +64,7 @@ class Ops19ShippedSoftwareTest {
     @Test
     void resourcesWithOneMissingAgentShareAWarning() {
         Design design = Versioned.on(using("ocf:heartbeat:ZFS").resource("more", "ocf:heartbeat:ZFS").design(), "RHEL 8");
-        assertThat(new Checker(Rules.standard()).check(design, Facts.of(design.topology()), "OPS-19"::equals).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design, Facts.of(design.topology()), "OPS-19"::equals).findings())
                 .extracting(Finding::severity).containsExactly(Severity.WARNING);
     }
 

@@ -10,7 +10,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Res21RequiredParametersTest {
 
@@ -30,7 +30,8 @@ class Res21RequiredParametersTest {
 
     @Test
     void aFenceDeviceWithoutAnAddressHasOneError() {
-        assertThat(new Checker(Rules.standard()).check(Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2").design())
+        assertThat(new Checker(RuleCatalogue.standard())
+                .check(Designs.cluster().nodes(2).fence("pdu", "fence_apc_snmp", "node1", "node2").design())
                 .findings()).filteredOn(finding -> finding.severity() == Severity.ERROR && finding.subjects().contains(Designs.id("pdu")))
                 .extracting(Finding::rule).containsExactly("FEN-15");
     }

@@ -18,7 +18,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Res22RunsNowhereTest {
 
@@ -47,7 +47,7 @@ class Res22RunsNowhereTest {
         Design design = two().resource("C").location("A", "node1", "-INFINITY").location("A", "node2", "-INFINITY")
                 .colocation("B", "A", "INFINITY").order("B", "C").design();
 
-        assertThat(new Checker(Rules.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("RES-22"))
+        assertThat(new Checker(RuleCatalogue.standard()).check(design).findings()).filteredOn(finding -> finding.rule().equals("RES-22"))
                 .singleElement().satisfies(finding -> {
                     assertThat(finding.subjects()).map(id -> design.topology().find(id).orElseThrow().name())
                             .containsExactly("A", "loc-A-node1", "loc-A-node2", "B", "C");

@@ -17,7 +17,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class Res29PromotedRoleExistsTest {
 
@@ -41,7 +41,8 @@ class Res29PromotedRoleExistsTest {
         Designs design = Designs.cluster().nodes(2).resource("sweep", "ocf:shop:sweep").clone("sweeps", "sweep").resource("fs")
                 .colocation("fs", "sweeps", "INFINITY")
                 .change(ColocationConstraint.class, "col-fs-sweeps", each -> Components.with(each, "withRole", Optional.of("Promoted")));
-        assertThat(new Checker(Rules.standard()).check(design.design()).findings()).filteredOn(finding -> finding.rule().equals("RES-29"))
+        assertThat(new Checker(RuleCatalogue.standard()).check(design.design()).findings()).filteredOn(finding -> finding.rule().equals(
+                "RES-29"))
                 .singleElement().satisfies(finding -> assertThat(finding.fixes()).singleElement().matches(fix -> fix.choice()));
     }
 

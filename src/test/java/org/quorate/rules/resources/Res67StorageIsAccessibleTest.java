@@ -21,7 +21,8 @@ class Res67StorageIsAccessibleTest {
 
     private static Designs visibleTo(String... hosts) {
         return mounting("/dev/a-part1", "xfs").with(new SharedStorage(Designs.id("san"), "san", Optional.empty(), Optional.empty(),
-                List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), Stream.of(hosts).map(Designs::id).toList())),
+                List.of(new SharedStorage.Lun("lun", Optional.of("/dev/a"), Optional.empty(), Stream.of(hosts).map(Designs::id).toList(),
+                        List.of(), Optional.empty())),
                 List.of(), List.of()));
     }
 

@@ -27,7 +27,7 @@ import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
 import org.quorate.rules.RulePage;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.rules.slips.HarmlessSlips.Excuse;
 import org.quorate.simulate.goal.GoalVerdict;
 
@@ -36,7 +36,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlipLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private final RelevantSlips slips = RelevantSlips.read();
     private final HarmlessSlips harmless = HarmlessSlips.read(Path.of("src/test/resources/slips/harmless.yaml"));
@@ -94,7 +94,7 @@ class SlipLawTest {
         assertThat(findings)
                 .anyMatch(finding -> finding.rule().equals(rule) && (caseId == null || finding.id().caseId().equals(Optional.of(caseId))));
         assertThat(passes(slip.text())).isFalse();
-        RulePage page = Rules.standard().page(rule).orElseThrow();
+        RulePage page = RuleCatalogue.standard().page(rule).orElseThrow();
         for (Finding finding : findings.stream().filter(each -> each.rule().equals(rule)).toList()) {
             assertThat(List.of(page.why(finding), page.fix(finding))).as("the page has the case").noneMatch(text -> text.startsWith("- "));
         }

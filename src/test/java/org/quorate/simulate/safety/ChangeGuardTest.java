@@ -20,13 +20,13 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.safety.Price.Kind;
 
 class ChangeGuardTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Designs cluster() {
         return Designs.cluster().nodes(3).fenceEach().resource("web");
@@ -199,7 +199,7 @@ class ChangeGuardTest {
 
     @Test
     void adviceMustNotMakeTheFailureOfAPortWorse() throws IOException, UnusableFileException {
-        CheckedDesign before = DesignCheck.of(new Checker(Rules.standard()), saved("one-port-ping"));
+        CheckedDesign before = DesignCheck.of(new Checker(RuleCatalogue.standard()), saved("one-port-ping"));
 
         assertThat(ChangeGuard.ofAdvice(before, before, before.after(saved("one-port"))).prices()).extracting(Price::kind)
                 .contains(Kind.WORSE_FAILURE);

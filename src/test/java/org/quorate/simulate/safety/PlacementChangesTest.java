@@ -11,12 +11,12 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.safety.Price.Kind;
 
 class PlacementChangesTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static Designs pair() {
         return Designs.cluster().nodes(2).quorum("two_node", "1").fenceEach().resource("web");

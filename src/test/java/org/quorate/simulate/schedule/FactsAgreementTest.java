@@ -34,6 +34,7 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Score;
 import org.quorate.model.Template;
 import org.quorate.model.Topology;
+import org.quorate.model.TypicalTimes;
 
 /// Rules and templates are read twice: by the facts from the design, and by the scheduler from the CIB. Both understand them alike.
 class FactsAgreementTest {
@@ -117,7 +118,7 @@ class FactsAgreementTest {
                             sets(random), operations(random), Foreign.NONE))
                     .with(new Primitive(Designs.id("resource.a"), "a", AgentName.OF_TEMPLATE, Optional.of("t"), Optional.empty(),
                             sets(random), sets(random),
-                            sets(random), operations(random), Optional.empty(), Optional.empty(), Foreign.NONE));
+                            sets(random), operations(random), Optional.empty(), Optional.empty(), Foreign.NONE, TypicalTimes.UNKNOWN));
             assertThat(read(designs.facts().topology().named(Primitive.class, "a").orElseThrow()))
                     .isEqualTo(read(new CibTree(cib(designs))));
         }

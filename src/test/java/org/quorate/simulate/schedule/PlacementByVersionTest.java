@@ -19,6 +19,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.TargetVersions;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
@@ -117,7 +118,9 @@ class PlacementByVersionTest {
         Design design = Designs.cluster().nodes(2).property("dc-version", dcVersion)
                 .change(ClusterNode.class, "node1", node -> Components.with(node, "platform", Optional.of(platform))).design();
 
-        assertThat(PacemakerVersion.of(design.topology(), Optional.ofNullable(target))).hasToString(expected);
+        Design targeted = design.withTarget(new TargetVersions(Optional.ofNullable(target), Optional.empty()));
+
+        assertThat(Facts.of(targeted.topology()).version()).hasToString(expected);
     }
 
     @Test

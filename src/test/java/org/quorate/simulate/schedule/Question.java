@@ -66,7 +66,7 @@ record Question(String name, ClusterState state) {
     }
 
     static Info target(String pacemaker) {
-        return new Info("", "", "", "", Optional.of(pacemaker), Optional.empty());
+        return new Info("", "", "", "", List.of(), Optional.of(pacemaker), Optional.empty());
     }
 
     /// For each running instance: it has failed and cannot start again on its node.

@@ -9,13 +9,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Verdict;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.state.Shield;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
 class FenceabilityTest {
@@ -45,12 +46,26 @@ class FenceabilityTest {
                 .containsOnly(Assurance.UNKNOWN);
     }
 
-    /// Custom rules can use this record pattern, so the record can gain no component.
     @Test
-    void theRowOfAGuestNodeHasItsReleasedComponents() {
-        FencingMatrix.Row row = of(Designs.cluster().nodes(2).fenceEach().guest("vm", "guest")).guestNodes().getFirst().row();
+    void aGuestNodeWithTheAddressOfAnotherVmHasOneVerdict() throws UnusableFileException {
+        Facts facts = Facts.of(DesignText.parse("guests.yaml", """
+                quorate: 8
+                topology:
+                  networks: [{name: lan, purpose: cluster}]
+                  hosts: [{name: n1..n2, controller: {address: "10.9.0.{n}"}}]
+                  virtualMachines: [{name: guest1..guest2, ports: [{network: lan, address: "10.1.0.{n}"}]}]
+                cluster:
+                  name: pair
+                  nodes: [{node: n1..n2}]
+                  resources:
+                    - {primitive: vm, agent: "ocf:heartbeat:VirtualDomain", meta: {remote-node: guest1, remote-addr: 10.1.0.2}}
+                  fencing: {by: [controller], secret: bmc}
+                """).design().topology());
+        NodeFenceability guest = Fenceability.of(facts).guestNodes().getFirst();
 
-        assertThat(row instanceof FencingMatrix.WithHost(_, String vm, _) ? vm : "").isEqualTo("vm");
+        assertThat(guest.verdict().has(Verdict.Cause.OTHER_MACHINE)).isTrue();
+        assertThat(guest.row().verdict()).isEqualTo(guest.verdict());
+        assertThat(facts.fencingMatrix().row("guest1").orElseThrow().verdict()).isEqualTo(guest.verdict());
     }
 
     @Test

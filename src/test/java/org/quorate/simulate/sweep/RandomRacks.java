@@ -104,7 +104,8 @@ public final class RandomRacks {
             }
             case ATTRIBUTE -> {
                 designs.with(
-                        new RemoteNodeEntry(Designs.id("entry"), node, List.of(NvSet.of(Nv.of("disk", "slow"))), List.of(), Foreign.NONE));
+                        new RemoteNodeEntry(Designs.id("entry"), node, List.of(NvSet.of(Nv.of("disk", "slow"))), List.of(), Foreign.NONE,
+                                Optional.empty()));
                 ban(service(node), "disk", "eq", "slow");
             }
             case POWER_CABLE -> designs.supplies(host, "pdu" + otherRack);

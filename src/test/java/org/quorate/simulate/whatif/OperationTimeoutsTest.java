@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.event.Event;
@@ -241,7 +242,7 @@ public class OperationTimeoutsTest {
     void aProfileStatesAWaitAtEachStop(int millis, boolean fences) {
         Topology plain = cluster(3).resource("db", "ocf:shop:ledger").location("db", "node1", "100").design().topology();
         WhatIf whatIf = WhatIf.of(Facts.of(new Topology(plain.elements(), plain.cluster(), plain.intentions(),
-                Map.of("ocf:shop:ledger", "waits " + millis))));
+                Map.of("ocf:shop:ledger", "waits " + millis), TargetVersions.NONE)));
         assertThat(whatIf.next(whatIf.running(), List.of(new Event.Standby("node1", true))).fenced()).hasSize(fences ? 1 : 0);
     }
 

@@ -38,7 +38,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.StatusWriting;
@@ -196,7 +196,8 @@ class ReplicationTest {
 
     @Test
     void theReportStatesTheDataLoss() {
-        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", Optional.empty(), new Checker(Rules.standard()))))
+        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", Optional.empty(), new Checker(RuleCatalogue
+                .standard()))))
                 .contains(ReplicaRisk.COMMITS_MAY_BE_LOST.text("pgsqld", List.of("pg2")));
     }
 

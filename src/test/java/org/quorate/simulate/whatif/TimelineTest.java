@@ -114,7 +114,8 @@ class TimelineTest {
 
     private static List<TimelineStep> fenceTwo(Designs designs, String pacemaker) {
         Design design = designs.property("no-quorum-policy", "ignore").design();
-        Design made = new Design(Components.with(design.info(), "pacemaker", Optional.of(pacemaker)), design.topology(), design.diagram(), design.settings(), design.scenarios());
+        Design made = new Design(Components.with(design.info(), "pacemaker", Optional.of(pacemaker)), design.topology(), design.diagram(),
+                design.settings(), design.scenarios(), List.of());
         return fencing(Play.on(made).then("host2", "host3").timeline()).toList();
     }
 

@@ -28,7 +28,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.lesson.Draft;
 import org.quorate.lesson.Proof;
 import org.quorate.model.Scenario;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// What an author does, from top to bottom: break the design, tick goals, write the texts, prove.
 final class MakerPanel extends BorderPane {
@@ -138,7 +138,7 @@ final class MakerPanel extends BorderPane {
         scenarios.clear();
         rules.clear();
         draft.scenarios().forEach(scenario -> scenarios.put(box(words(scenario)), scenario));
-        draft.gone().forEach(rule -> rules.put(box("Fix %s: %s".formatted(rule, Rules.standard().page(rule).orElseThrow().title())),
+        draft.gone().forEach(rule -> rules.put(box("Fix %s: %s".formatted(rule, RuleCatalogue.standard().page(rule).orElseThrow().title())),
                 rule));
         List<CheckBox> all = Stream.concat(scenarios.keySet().stream(), rules.keySet().stream()).toList();
         // one failure and one rule; more make a lesson long

@@ -59,6 +59,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.found.FoundState;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.MomentStatus;
@@ -146,7 +147,8 @@ public final class WhatIfMode implements Mode {
     /// A failure in the status is no prediction, and stands first.
     private void narrowDoubts() {
         boolean showsFailure = playthrough.found().filter(FoundState::hasFailure).isPresent();
-        doubtsOfOutcomes.set(doubts.get().isEmpty() || showsFailure ? List.of() : Doubts.about(playthrough.outcomes(), doubts.get(), playthrough.facts()));
+        doubtsOfOutcomes.set(doubts.get().isEmpty() || showsFailure ? List.of()
+                : Doubts.about(playthrough.outcomes(), doubts.get(), RuleCatalogue.standard(), playthrough.facts()));
     }
 
     public ObservableValue<List<Finding>> doubts() {

@@ -17,7 +17,7 @@ final class Fen02AnyDevice extends BuiltInRule {
     /// If the input does not show the fence devices, predictions assume working ones.
     @Override
     public Coverage coverage(Facts facts) {
-        return facts.fencing().isKnown() ? coverage() : Coverage.NONE;
+        return facts.fencing().isKnown() ? super.coverage(facts) : Coverage.NONE;
     }
 
     @Override

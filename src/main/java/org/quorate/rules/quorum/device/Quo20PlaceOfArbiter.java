@@ -39,7 +39,7 @@ final class Quo20PlaceOfArbiter extends BuiltInRule {
     public Coverage coverage(Facts facts) {
         // a qnetd host that is drawn as the machine of a cluster node fails with that node
         return facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
-                .isPresent() ? Coverage.QUORUM : coverage();
+                .isPresent() ? Coverage.QUORUM : super.coverage(facts);
     }
 
     @Override

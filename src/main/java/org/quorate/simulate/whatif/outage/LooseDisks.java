@@ -22,7 +22,8 @@ public final class LooseDisks {
         Elements elements = facts.topology().elements();
         for (String disk : named) {
             elements = elements.with(new SharedStorage(NaturalId.free(elements, SharedStorage.class, disk), disk, Optional.empty(),
-                    Optional.empty(), List.of(new SharedStorage.Lun("sbd", Optional.of(disk), Optional.empty(), List.of())), List.of(),
+                    Optional.empty(), List.of(new SharedStorage.Lun("sbd", Optional.of(disk), Optional.empty(), List.of(), List.of(),
+                            Optional.empty())), List.of(),
                     List.of()));
         }
         return named.isEmpty() ? facts : Facts.of(facts.topology().withElements(elements), facts.observed());

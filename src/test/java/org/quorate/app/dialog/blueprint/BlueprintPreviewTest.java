@@ -15,7 +15,7 @@ import org.quorate.blueprint.Blueprints;
 import org.quorate.blueprint.Combination;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class BlueprintPreviewTest {
 
@@ -30,7 +30,7 @@ class BlueprintPreviewTest {
         Combination shop = all.combine(all.named(Blueprint.Kind.WORKLOAD, "shop"), Optional.empty());
         BlueprintRequest request = new BlueprintRequest(shop, Map.of("cache", "never"), Optional.empty());
 
-        BlueprintPreview.Line first = BlueprintPreview.of(request, new Checker(Rules.standard())).lines().getFirst();
+        BlueprintPreview.Line first = BlueprintPreview.of(request, new Checker(RuleCatalogue.standard())).lines().getFirst();
 
         assertThat(first.severity()).contains(Severity.WARNING);
         assertThat(first.text()).contains("shop.yaml:3:", "never");

@@ -20,7 +20,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.view.goals.ClusterGoal;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.text.Identifiers;
 
 /// Searches for Pacemaker's terms and their synonyms.
@@ -62,7 +62,7 @@ class SynonymsTest {
         List<String> known = Stream.of(Stream.of(Command.values()).map(command -> "command " + command.id()),
                 Stream.of(InspectorField.values()).map(field -> "field " + Identifiers.of(field)),
                 Stream.of(Term.values()).map(term -> "object " + Identifiers.of(term)),
-                Rules.standard().ids().stream().map("rule "::concat),
+                RuleCatalogue.standard().ids().stream().map("rule "::concat),
                 Stream.of("object promotable-clone", "lessons")).flatMap(each -> each).toList();
 
         assertThat(Synonyms.targets()).isNotEmpty().isSubsetOf(known);

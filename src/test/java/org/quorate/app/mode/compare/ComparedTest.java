@@ -19,7 +19,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ComparedTest {
 
@@ -32,7 +32,7 @@ class ComparedTest {
     void whatAgentsWriteIsNoDifference(String cib, String copied) throws IOException, UnusableFileException {
         Design design = opened(copied).design();
         Opened clean = Opened.fresh(design.withTopology(RuntimeValues.initial(design.topology())), List.of());
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
 
         assertThat(Compared.of(opened(cib), clean, checker).comparison().changes()).isEmpty();
         assertThat(Compared.of(clean, opened(cib), checker).comparison().changes()).isEmpty();
@@ -43,7 +43,7 @@ class ComparedTest {
         Opened cluster = FileReading.read(List.of(Path.of("src/test/resources/cases/changes/operator.xml")));
         Opened design = FileReading.read(List.of(Path.of("src/test/resources/cases/changes/library.yaml")));
 
-        Compared compared = Compared.of(cluster, design, new Checker(Rules.standard()));
+        Compared compared = Compared.of(cluster, design, new Checker(RuleCatalogue.standard()));
 
         assertThat(compared.comparison().keptSettings()).hasSize(4);
         assertThat(ComparedScript.of(compared.comparison()).written().text()).doesNotContain("birch standby=\n",
@@ -57,14 +57,15 @@ class ComparedTest {
         Design design = opened("paf-copied.yaml").design();
         Opened clean = Opened.fresh(design.withTopology(RuntimeValues.initial(design.topology())), List.of());
 
-        Compared compared = Compared.of(FileReading.read(List.of(cib)), clean, new Checker(Rules.standard()));
+        Compared compared = Compared.of(FileReading.read(List.of(cib)), clean, new Checker(RuleCatalogue.standard()));
 
         assertThat(compared.comparison().changes()).map(ObjectChange::title).containsExactly("node gone");
     }
 
     @Test
     void revertingToTheClusterCopiesNoState() throws IOException, UnusableFileException {
-        var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()), new Checker(Rules.standard()))
+        var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()), new Checker(RuleCatalogue
+                .standard()))
                 .comparison();
 
         Design reverted = comparison.takingBack(comparison.changes()).apply(Design.EMPTY);

@@ -26,7 +26,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// No change of an object hides another one: each list has every value that differs, wherever it puts the object.
 class LinesTest {
@@ -55,7 +55,8 @@ class LinesTest {
         Design before = Designs.cluster().nodes(3).fence("fence-old", "fence_ipmilan", "n3").design();
         Design after = Designs.cluster().nodes(3).fence("fence-a", "fence_ipmilan", "n1").resource("web")
                 .fence("fence-b", "fence_ipmilan", "n2").resource("db").design();
-        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(Rules.standard()));
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(RuleCatalogue
+                .standard()));
 
         assertThat(new Lines(compared, Set.of(), true).byObject()).filteredOn(Line.Changed.class::isInstance)
                 .extracting(line -> ((Line.Changed) line).change().key().name())
@@ -68,7 +69,7 @@ class LinesTest {
         Opened theirs = Opened.read(Files.writeString(folder.resolve("theirs.yaml"), text + "# not before Monday\n"));
         Opened mine = Opened.read(Files.writeString(folder.resolve("mine.yaml"), text));
 
-        Lines lines = new Lines(Compared.of(theirs, mine, new Checker(Rules.standard())), Set.of(), false);
+        Lines lines = new Lines(Compared.of(theirs, mine, new Checker(RuleCatalogue.standard())), Set.of(), false);
 
         assertThat(List.of(lines.byConsequence(), lines.byObject(), lines.byFileLine())).allSatisfy(list -> assertThat(list)
                 .filteredOn(Line.Said.class::isInstance).singleElement().asString().contains("before", "not before Monday"));
@@ -77,7 +78,7 @@ class LinesTest {
     /// Returns the heading of each difference.
     private static Map<String, String> headings(Designs before, Designs after) {
         Compared compared = Compared.of(Opened.fresh(before.design(), List.of()), Opened.fresh(after.design(), List.of()),
-                new Checker(Rules.standard()));
+                new Checker(RuleCatalogue.standard()));
         Map<String, String> headings = new HashMap<>();
         String heading = "";
         for (Line line : new Lines(compared.withImpact().with(compared.comparison().reasons(() -> false)), Set.of(), true)
@@ -109,7 +110,8 @@ class LinesTest {
     }
 
     private static void listsEveryValue(Design before, Design after) {
-        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(Rules.standard()));
+        Compared compared = Compared.of(Opened.fresh(before, List.of()), Opened.fresh(after, List.of()), new Checker(RuleCatalogue
+                .standard()));
         assertThat(compared.comparison().changes()).hasSize(1);
         ObjectChange change = compared.comparison().changes().getFirst();
         assertThat(change.values()).hasSizeGreaterThan(2);

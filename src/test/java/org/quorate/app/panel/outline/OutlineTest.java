@@ -28,7 +28,7 @@ class OutlineTest {
     void placesHoldWhatStandsInThem() {
         ElementId hall = ElementId.of("hall");
         ElementId rack = ElementId.of("rack");
-        Design design = Edit.put("Add", List.of(new Site(hall, "hall"), new Rack(rack, "rack", Optional.of(hall)),
+        Design design = Edit.put("Add", List.of(new Site(hall, "hall", Optional.empty()), new Rack(rack, "rack", Optional.of(hall)),
                 Host.named(ElementId.of("h1"), "h1").withPlace(Optional.of(rack)))).apply(Design.EMPTY);
         assertThat(lines(Outline.of(design.topology()), "")).containsExactly("hall", " rack", "  h1");
     }

@@ -32,7 +32,7 @@ import org.quorate.export.deployment.Deployment;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Tests which exports the panel saves while the goal search is still running.
 @ExtendWith(WindowExtension.class)
@@ -63,7 +63,7 @@ class PendingVerdictTest implements PreviewPanel.Saving {
     private void beginSaving(TestWindow window, Exporter exporter) {
         Designs designs = Designs.cluster().named("shop").nodes(3).links(1).fenceEach().resource("web").survive(1);
         DesignSession session = new DesignSession(designs.design(), InstantSource.system());
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         Derived<Meaning, CheckResult> check = new Derived<>(session, _ -> session.meaning(), meaning -> checker.check(meaning.design()),
                 Platform::runLater, Platform::runLater, Duration.ZERO, new SimpleBooleanProperty(true));
         GoalTask goals =

@@ -34,7 +34,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// The exported text beside the drawing.
 @ExtendWith(WindowExtension.class)
@@ -65,7 +65,7 @@ class PreviewPanelTest {
     void itSaysTheErrorsThatTheCommandSaysAndWritesAScriptToRun(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).property("stonith-enabled", "false").design());
         window.openPanel("export");
-        List<String> errors = new Checker(Rules.standard()).check(window.design()).errors();
+        List<String> errors = new Checker(RuleCatalogue.standard()).check(window.design()).errors();
         assertThat(errors).isNotEmpty();
         Frames.until(() -> script(window).contains(errors.getFirst()));
         assertThat(window.labels("#export-errors")).singleElement().asString().contains(errors.getFirst());

@@ -14,12 +14,12 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class GuardedFixTest {
 
     private final Design design = Designs.cluster().nodes(2).fenceEach().resource("web").location("web", "nod1", "-INFINITY").design();
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
     private final Finding finding =
             checker.check(design).findings().stream().filter(each -> each.rule().equals("RES-05")).findFirst().orElseThrow();
     private final List<Fix> applied = new ArrayList<>();

@@ -11,7 +11,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 class ProblemListTest {
 
@@ -23,7 +23,7 @@ class ProblemListTest {
             racks = racks.rack("rack" + rack);
             findings.add(new Finding("DOM-02", Severity.ERROR, "A fault.", List.of(Designs.id("rack" + rack)), List.of(), List.of()));
         }
-        Judged judged = Judged.of(racks.design(), Facts.of(racks.design().topology()), new Checker(Rules.standard()),
+        Judged judged = Judged.of(racks.design(), Facts.of(racks.design().topology()), new Checker(RuleCatalogue.standard()),
                 new CheckResult(findings, List.of(), List.of()));
         ProblemList list = new ProblemList();
 

@@ -17,7 +17,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 @ExtendWith(WindowExtension.class)
 class ProblemViewTest {
@@ -45,7 +45,7 @@ class ProblemViewTest {
     void aSingleLinkIsFixedInTheDialogForCables() {
         Design design = Designs.cluster().hosts(2).addresses("node1", "10.0.0.1").addresses("node2", "10.0.0.2").design();
 
-        assertThat(new Checker(Rules.standard()).check(design, Facts.of(design.topology()), "NET-05"::equals).findings())
+        assertThat(new Checker(RuleCatalogue.standard()).check(design, Facts.of(design.topology()), "NET-05"::equals).findings())
                 .map(RemedyPart::command).containsExactly(Optional.of(Command.CABLE));
     }
 }

@@ -46,7 +46,7 @@ import org.quorate.model.Topology;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// What the rules find, as the window shows it.
 @ExtendWith(WindowExtension.class)
@@ -96,7 +96,8 @@ class ProblemsPanelTest {
 
     /// Returns why a rule was skipped.
     private static String reason(TestWindow window, String rule) {
-        return new Checker(Rules.standard()).check(window.design()).unjudged().stream().filter(each -> each.rule().equals(rule)).findFirst()
+        return new Checker(RuleCatalogue.standard()).check(window.design()).unjudged().stream().filter(each -> each.rule().equals(rule))
+                .findFirst()
                 .orElseThrow().reason();
     }
 

@@ -14,7 +14,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// What trying a remedy tells.
 class TrialTest {
@@ -22,7 +22,7 @@ class TrialTest {
     @Test
     void aRemedyThatBringsANewFindingComesLast() {
         Design design = Designs.cluster().nodes(3).property("no-quorum-policy", "ignore").design();
-        Checker checker = new Checker(Rules.standard());
+        Checker checker = new Checker(RuleCatalogue.standard());
         Fix harmful = new Fix("Stop, and fence nobody",
                 Remedy.setProperty("no-quorum-policy", "stop").then(Remedy.setProperty("stonith-enabled", "false")), false);
         Fix harmless = new Fix("Stop", Remedy.setProperty("no-quorum-policy", "stop"), false);

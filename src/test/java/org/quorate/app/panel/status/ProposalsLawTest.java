@@ -33,13 +33,13 @@ import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.sweep.Fenceability;
 
 /// Draws clusters at random, and then accepts every proposal to which the status bar leads, in a random order.
 class ProposalsLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final Set<Trait> OF_CHOSEN_VALUES =
             Set.of(Trait.ADDRESSES, Trait.CABLES, Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.WRONG_TARGET,
                     Trait.INEFFECTIVE_DEVICE);

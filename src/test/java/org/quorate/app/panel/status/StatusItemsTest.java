@@ -2,6 +2,7 @@ package org.quorate.app.panel.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -55,7 +56,7 @@ class StatusItemsTest {
         Label problems = window.lookup("#status-problems .label").queryAs(Label.class);
         Node sign = problems.getGraphic();
         Frames.after(() -> {
-            window.session().commit(Edit.put("Add", new Site(ElementId.of("far"), "far")));
+            window.session().commit(Edit.put("Add", new Site(ElementId.of("far"), "far", Optional.empty())));
             assertThat(problems.getGraphic()).isSameAs(sign);
         });
     }

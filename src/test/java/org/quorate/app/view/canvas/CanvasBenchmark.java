@@ -259,7 +259,7 @@ public final class CanvasBenchmark extends WindowBenchmark {
     /// A hall of racks with ten hosts each and ten virtual machines on each host.
     private static Design design(int count) {
         List<Element> elements = new ArrayList<>();
-        Site site = new Site(ElementId.of("hall"), "hall");
+        Site site = new Site(ElementId.of("hall"), "hall", Optional.empty());
         elements.add(site);
         Optional<ElementId> rack = Optional.empty();
         Optional<ElementId> host = Optional.empty();

@@ -64,7 +64,8 @@ class Fen03ClusterNodesCoveredTest {
         Designs designs = Designs.cluster().hosts(3).sbd().property("stonith-watchdog-timeout", "10s")
                 .fenceAt("f1", "fence_ipmilan", "node1").param("f1", "username", "admin").fence("watchdog", "fence_watchdog", "node1", "node2")
                 .change(Host.class, "host3", host -> host.withController(
-                        Optional.of(new ManagementController(Optional.of("10.9.9.3"), Optional.empty(), Optional.empty()))));
+                        Optional.of(new ManagementController(Optional.of("10.9.9.3"), Optional.empty(), Optional.empty(),
+                                Optional.empty()))));
         assertThat(stepsOnceMended(designs)).containsExactly("fence-node3");
         assertThat(stepsOnceMended(designs.change(Host.class, "host3", host -> host.withWatchdog(Optional.of("/dev/watchdog")))))
                 .containsExactly("fence-node3", "watchdog");

@@ -21,7 +21,7 @@ class Fen51NotByOneSourceTest {
 
     private static Designs controllerOn(String source) {
         return onTwoFeeds().change(Host.class, "host1", host -> host.withController(Optional.of(
-                new ManagementController(Optional.of("10.8.0.1"), Optional.empty(), Optional.of(Designs.id(source))))));
+                new ManagementController(Optional.of("10.8.0.1"), Optional.empty(), Optional.of(Designs.id(source)), Optional.empty()))));
     }
 
     @Test

@@ -33,7 +33,8 @@ class Fen39DiskPlacementTest {
     void notShared() {
         RuleVerdict.of(rule, Designs.cluster().hosts(2)
                 .sbd("/dev/disk/by-id/a").with(new SharedStorage(Designs.id("array"), "array", Optional.empty(), Optional.empty(),
-                List.of(new SharedStorage.Lun("sbd", Optional.of("/dev/disk/by-id/a"), Optional.empty(), List.of(Designs.id("host1")))),
+                List.of(new SharedStorage.Lun("sbd", Optional.of("/dev/disk/by-id/a"), Optional.empty(), List.of(Designs.id("host1")),
+                        List.of(), Optional.empty())),
                         List.of(), List.of())))
                 .finds(on("node2").stating("/dev/disk/by-id/a")).about("node2");
     }

@@ -34,7 +34,7 @@ import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -45,7 +45,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 /// object, with a comparison for each of its answers, and from all objects at once.
 class ConditionLawTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final String COMPLETE = "src/test/resources/cases/conditions/complete.yaml";
     private static final List<FailureKind> KINDS = FailureKind.OF_GOALS.stream().filter(kind -> kind != FailureKind.CRASH).toList();
     private static final List<FailureKind> NODE_LOSSES =

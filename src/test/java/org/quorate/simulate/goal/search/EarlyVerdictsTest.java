@@ -17,7 +17,7 @@ import org.quorate.model.Settings;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.GoalScope;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -26,7 +26,7 @@ import org.quorate.simulate.work.CountedWork;
 /// The explanation of conditions changes no verdict, and repeats no prediction.
 class EarlyVerdictsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private final Design twoRooms = read("conditions/two-rooms");
 

@@ -18,7 +18,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -26,7 +26,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 /// VMs on hosts without a placement strategy. Sizes are in GiB.
 class OverloadsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private static String text(List<Integer> hosts, List<Integer> vms) {
         StringBuilder text = new StringBuilder("""

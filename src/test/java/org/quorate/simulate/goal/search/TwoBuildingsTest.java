@@ -18,7 +18,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCell;
@@ -32,7 +32,7 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 /// A guest in two sites with one rack each, mirrored arrays and a quorum device.
 class TwoBuildingsTest {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
     private static final String GOAL = "survive: \\[rack, site]";
 
     private static Design read(String... replacements) {

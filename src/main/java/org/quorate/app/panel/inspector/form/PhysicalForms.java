@@ -122,7 +122,7 @@ final class PhysicalForms {
                 section("Network", Field.of("ports", "", ports())),
                 section("BMC",
                         Field.of("controller", "", OptionalEditor.of(RecordEditor.of(controller()), "BMC",
-                                context -> Optional.of(new ManagementController(Optional.empty(), Optional.empty(), Optional.empty())))))
+                                context -> Optional.of(ManagementController.UNKNOWN))))
                         .noting(record -> ((Host) record).controller().map(bmc -> bmc.address().orElse("address unknown")).orElse("")).folded(),
                 section("Capacity",
                         Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
@@ -172,7 +172,8 @@ final class PhysicalForms {
                                 .help("Rack or site of an array, or the host or VM that serves this storage"),
                         Field.of("protocol", "Protocol", Editors.suggesting(Codec.TEXT.optional(), "unknown", "iSCSI", "FC", "NFS", "SAS"))),
                 section("Volumes", Field.of("luns", "", ListEditor.ofRecords("volume", lun(),
-                        context -> Optional.of(new SharedStorage.Lun("", Optional.empty(), Optional.empty(), List.of())), lun -> !lun.name().isBlank()))),
+                        context -> Optional.of(new SharedStorage.Lun("", Optional.empty(), Optional.empty(), List.of(), List.of(),
+                                Optional.empty())), lun -> !lun.name().isBlank()))),
                 section("Power", Field.of("supplies", "", supplies())),
                 section("Network", Field.of("ports", "", ports()))));
     }

@@ -20,7 +20,7 @@ import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.work.CountedWork;
@@ -32,7 +32,7 @@ class AdvisorTest {
     private final DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
     private final Tasks tasks = new Tasks(background::add, Runnable::run);
     private final Playthrough playthrough = new Playthrough(session, tasks);
-    private final ScenarioAdvice advisor = new ScenarioAdvice(session, tasks, playthrough, _ -> new Checker(Rules.standard()));
+    private final ScenarioAdvice advisor = new ScenarioAdvice(session, tasks, playthrough, _ -> new Checker(RuleCatalogue.standard()));
 
     @BeforeAll
     static void startJavaFx() throws TimeoutException {
@@ -58,7 +58,7 @@ class AdvisorTest {
     @Test
     void aKnownPlanIsShownWithoutAsking() {
         TestWindow.load(session, requiring(read("san-one-switch"), FailureKind.STORAGE));
-        Plan plan = new Advisor(new Checker(Rules.standard()), session.design(), session.facts()).forGoals();
+        Plan plan = new Advisor(new Checker(RuleCatalogue.standard()), session.design(), session.facts()).forGoals();
         playthrough.play(List.of(plan.advice().getFirst().weakness().misses().getFirst().trial().failure().events()));
         background.remove().run();
         background.remove().run();

@@ -29,12 +29,12 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 
 /// Edits a design as somebody does who tries everything, each time the same for a seed.
 final class RandomUser {
 
-    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final Checker CHECKER = new Checker(RuleCatalogue.standard());
 
     private final Random random;
     private final Bench bench;

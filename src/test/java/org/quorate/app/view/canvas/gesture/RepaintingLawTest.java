@@ -31,7 +31,7 @@ import org.quorate.finding.Finding;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.template.Templates;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.util.WaitForAsyncUtils;
@@ -43,7 +43,7 @@ class RepaintingLawTest {
     private static final int WIDTH = 900;
     private static final int HEIGHT = 600;
 
-    private final Checker checker = new Checker(Rules.standard());
+    private final Checker checker = new Checker(RuleCatalogue.standard());
     private final Colours colours = new Colours(Palette.LIGHT);
 
     @ParameterizedTest

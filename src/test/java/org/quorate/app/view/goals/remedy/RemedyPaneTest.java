@@ -22,7 +22,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
+import org.quorate.rules.catalogue.RuleCatalogue;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.search.WeakDesigns;
 
@@ -36,7 +36,7 @@ class RemedyPaneTest {
     private final List<Edit> previewed = new ArrayList<>();
 
     private RemedyPane show() {
-        RemedyPane pane = new RemedyPane(session, tasks, _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
+        RemedyPane pane = new RemedyPane(session, tasks, _ -> new Checker(RuleCatalogue.standard()), (edit, _) -> previewed.add(edit));
         GoalMatrix matrix = WeakDesigns.matrix(design);
         pane.show(matrix, matrix.cell("shop", FailureKind.STORAGE).orElseThrow());
         return pane;
@@ -100,7 +100,7 @@ class RemedyPaneTest {
         GoalMatrix matrix = WeakDesigns.matrix(rooms);
         window.interact(() -> {
             RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), tasks,
-                    _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
+                    _ -> new Checker(RuleCatalogue.standard()), (edit, _) -> previewed.add(edit));
             pane.askWith(facts -> facts.stream().<Node>map(each -> new Label(each.fact().label())).toList());
             pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
             background.remove().run();
